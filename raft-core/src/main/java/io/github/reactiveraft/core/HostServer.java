@@ -9,6 +9,7 @@ import io.github.reactiveraft.api.host.GroupSpec;
 import io.github.reactiveraft.api.host.RaftHost;
 import io.github.reactiveraft.api.session.UserCodeGuard;
 import io.github.reactiveraft.api.spi.HostTransport;
+import io.github.reactiveraft.api.spi.LogStorage;
 import io.github.reactiveraft.api.spi.NodeTime;
 import io.github.reactiveraft.api.spi.StorageException;
 import io.github.reactiveraft.core.host.internal.AdoptedFiles;
@@ -23,12 +24,16 @@ import io.github.reactiveraft.core.host.internal.catalog.CatalogMachine;
 import io.github.reactiveraft.core.host.internal.replica.HostLevels;
 import io.github.reactiveraft.core.host.internal.replica.HostedReplica;
 import io.github.reactiveraft.core.host.internal.replica.SerialScheduler;
+import io.github.reactiveraft.core.host.internal.replica.TurnQueue;
 import io.github.reactiveraft.core.runtime.IoLane;
 import io.github.reactiveraft.core.runtime.RunningNode;
 import io.github.reactiveraft.core.runtime.StepObserver;
 import io.github.reactiveraft.core.runtime.internal.identity.ClusterOptions;
 import io.github.reactiveraft.core.storage.HostStorage;
 import io.github.reactiveraft.core.storage.internal.file.StorageErrors;
+import io.github.reactiveraft.core.storage.internal.journal.HostJournal;
+import io.github.reactiveraft.core.storage.internal.journal.JournalAccess;
+import io.github.reactiveraft.core.storage.internal.journal.JournalStorage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -40,7 +45,7 @@ import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
@@ -274,6 +279,11 @@ public final class HostServer {
         SplittableRandom seeds =
                 new SplittableRandom(Objects.requireNonNullElseGet(setup.node.random, SecureRandom::new)
                         .nextLong());
+        TurnQueue turns = new TurnQueue(threads.loops(), lent == null ? setup.loopCount : 1, setup.node.time);
+        HostJournal journal = storage instanceof JournalStorage files
+                ? new HostJournal(
+                        files, serial(threads.journal(), threads)::schedule, turns, setup.node.time, seeds.split())
+                : null;
         HostParts parts = new HostParts(
                 settings,
                 setup.zone,
@@ -281,13 +291,15 @@ public final class HostServer {
                 shared,
                 storage,
                 threads.loops(),
+                turns,
+                journal,
                 threads.io(),
                 setup.node.time,
                 setup.memoryBytes,
                 new HostLevels(setup.node.options.maxFeatureLevel()),
                 adopted,
                 setup.observers,
-                (replica, own) -> startReplica(replica, own, storage, threads, seeds.split()));
+                (replica, own) -> startReplica(replica, own, storage, journal, threads, seeds.split()));
         CatalogTransport transport = new CatalogTransport(shared, adopted, setup.mainGroup);
         CatalogMachine machine = new CatalogMachine(transport::placement);
         AtomicBoolean isStarted = new AtomicBoolean();
@@ -309,20 +321,28 @@ public final class HostServer {
     }
 
     private Mono<RunningNode<?, ?, ?>> startReplica(
-            HostedReplica replica, RaftSettings own, HostStorage storage, HostThreads threads, RandomGenerator random) {
+            HostedReplica replica,
+            RaftSettings own,
+            HostStorage storage,
+            @Nullable HostJournal journal,
+            HostThreads threads,
+            RandomGenerator random) {
         Function<GroupId, ? extends StateMachine<?, ?, ?>> machines = setup.kinds.get(replica.kind());
         if (machines == null) {
             return Mono.error(new IllegalStateException(
                     "this host does not know the kind " + replica.kind() + ": start it with that kind again"));
         }
-        UnaryOperator<Scheduler> serial = pool -> SerialScheduler.blocking(pool, threads.loops(), setup.node.time);
-        Scheduler io = serial.apply(threads.io());
+        SerialScheduler io = serial(threads.io(), threads);
+        Supplier<LogStorage> log = () -> journal != null && storage instanceof JournalStorage files
+                ? files.log(
+                        replica.group(), new JournalAccess(journal, io::schedule, io::runIfIdle, replica::wantsJournal))
+                : storage.log(replica.group());
         NodeSetup hosted = setup.node.copy();
         hosted.host = replica;
         hosted.ofMachine = () -> new MachineSchedulers(
-                serial.apply(threads.state()),
-                serial.apply(threads.queries()),
-                serial.apply(threads.files()),
+                serial(threads.state(), threads),
+                serial(threads.queries(), threads),
+                serial(threads.files(), threads),
                 Mono.empty());
         return new IoLane(threads.starts())
                 .<RaftServer<?, ?, ?>>call(() -> setup.store.server(
@@ -330,13 +350,17 @@ public final class HostServer {
                         own))
                 .flatMap(server -> server.on(hosted, replica::admit)
                         .transport(replica.transport())
-                        .storage(storage.log(replica.group()))
+                        .storage(log.get())
                         .schedulers(replica.loop(), io)
                         .warmUp(false)
                         .random(random)
                         .observe(replica.observer())
                         .start())
                 .map(node -> (RunningNode<?, ?, ?>) node);
+    }
+
+    private SerialScheduler serial(Scheduler pool, HostThreads threads) {
+        return SerialScheduler.blocking(pool, threads.loops(), setup.node.time);
     }
 
     private HostServer with(Consumer<HostSetup> change) {

@@ -3,10 +3,16 @@ package io.github.reactiveraft.test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.reactiveraft.api.CommandVersions;
+import io.github.reactiveraft.api.host.GroupSpec;
+import io.github.reactiveraft.api.host.HostClient;
 import io.github.reactiveraft.tables.Service;
 import io.github.reactiveraft.tables.ServiceMessage;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 class HostLevelTest {
@@ -42,5 +48,29 @@ class HostLevelTest {
         hosts.restart("h3", host -> host.maxFeatureLevel(3));
         hosts.advance(Duration.ofSeconds(5));
         assertThat(inForce.block()).isEqualTo(3);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3})
+    void journalBeginsOnlyAfterTheSwitch(int levelOfOneHost) {
+        HostCluster busy = HostCluster.simulated(Map.of("sum", group -> new Sum()), spec -> {});
+        busy.restart("h3", server -> server.maxFeatureLevel(levelOfOneHost));
+        busy.advance(Duration.ofSeconds(10));
+
+        List<String> names = List.of("a", "b");
+        names.forEach(name -> busy.createGroup(GroupSpec.of(name, "sum").withHosts("h1", "h2"))
+                .block());
+        HostClient client = busy.simulator().client("load");
+
+        var done = Flux.fromIterable(names)
+                .map(name -> client.group(name, new Sum()))
+                .flatMap(group -> Flux.range(0, 200).concatMap(number -> group.submit(1L)))
+                .count()
+                .toFuture();
+        busy.advance(Duration.ofSeconds(10));
+
+        assertThat(done).isCompletedWithValue(400L);
+        assertThat(busy.simulator().host("h1").directory().journal().disk().names(""))
+                .hasSize(levelOfOneHost == 3 ? 1 : 0);
     }
 }

@@ -3,6 +3,9 @@ package io.github.reactiveraft.test.sim;
 import io.github.reactiveraft.api.spi.LogStorage;
 import io.github.reactiveraft.core.storage.RaftStorage;
 import io.github.reactiveraft.core.storage.StorageSettings;
+import io.github.reactiveraft.core.storage.internal.journal.JournalAccess;
+import io.github.reactiveraft.core.storage.internal.log.SegmentSizes;
+import io.github.reactiveraft.core.storage.internal.recovery.FileLogStorage;
 import io.github.reactiveraft.test.disk.CrashDisk;
 import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
@@ -101,5 +104,9 @@ public final class SimDisk implements MemberDisk {
         use(isPowerCut ? disk.crash(random) : disk.kill());
         tornCount += disk.tornCount();
         lostCount += disk.lostCount();
+    }
+
+    LogStorage journaledStorage(JournalAccess access) {
+        return new FileLogStorage(disk, SegmentSizes.of(settings.segmentBytes(), true), access);
     }
 }

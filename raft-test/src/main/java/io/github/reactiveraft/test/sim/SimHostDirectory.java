@@ -13,6 +13,8 @@ import io.github.reactiveraft.core.backup.internal.file.BackupReader;
 import io.github.reactiveraft.core.backup.internal.file.BackupRestorer;
 import io.github.reactiveraft.core.storage.Disk;
 import io.github.reactiveraft.core.storage.HostStorage;
+import io.github.reactiveraft.core.storage.internal.journal.JournalAccess;
+import io.github.reactiveraft.core.storage.internal.journal.JournalStorage;
 import io.github.reactiveraft.test.disk.CrashDisk;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -33,9 +35,13 @@ public final class SimHostDirectory {
     private final String clusterName;
     private final SimDisk catalog;
     private final SimDisk copy;
+    private final SimDisk journal;
     private final Map<GroupId, SimDisk> groups = new LinkedHashMap<>();
     private final Map<String, Import> imports = new TreeMap<>();
     private boolean isFull;
+
+    /** The journal is small, so that it wraps around often. */
+    int journalBytes = 16 * 1024;
 
     private record Import(CrashDisk files, ClusterId id) {}
 
@@ -45,6 +51,7 @@ public final class SimHostDirectory {
         this.host = host;
         this.catalog = cluster.newDisk(host + " catalog");
         this.copy = cluster.newDisk(host + " copy");
+        this.journal = cluster.newDisk(host + " journal");
     }
 
     /** The catalog's log. */
@@ -73,7 +80,8 @@ public final class SimHostDirectory {
 
     /** The disks of the catalog, of its copy and of all groups. */
     public List<SimDisk> disks() {
-        return Stream.concat(Stream.of(catalog, copy), groups.values().stream()).toList();
+        return Stream.concat(Stream.of(catalog, copy, journal), groups.values().stream())
+                .toList();
     }
 
     /** Fills all disks, or makes room again. */
@@ -119,6 +127,7 @@ public final class SimHostDirectory {
         imports.clear();
         catalog.replace();
         copy.replace();
+        journal.replace();
         isFull = false;
         cluster.catalog().onRemoved(host);
     }
@@ -130,11 +139,37 @@ public final class SimHostDirectory {
         }
     }
 
+    /** Returns the disk with the journal, through which the busy groups of the host share their syncs. */
+    public SimDisk journal() {
+        return journal;
+    }
+
     HostStorage storage() {
         return new Storage();
     }
 
-    private final class Storage implements HostStorage {
+    private final class Storage implements JournalStorage {
+
+        @Override
+        public Disk journalDirectory() {
+            return journal.disk();
+        }
+
+        @Override
+        public int journalBytes() {
+            return journalBytes;
+        }
+
+        @Override
+        public List<Disk> replicaDirectories() {
+            return groups.values().stream().<Disk>map(SimDisk::disk).toList();
+        }
+
+        @Override
+        public LogStorage log(GroupId id, JournalAccess access) {
+            return cluster.group(id).storage(host, group(id).journaledStorage(access));
+        }
+
         @Override
         public LogStorage catalogLog() {
             return cluster.catalog().storage(host, catalog.growingStorage());

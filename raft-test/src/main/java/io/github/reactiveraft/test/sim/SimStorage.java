@@ -6,23 +6,28 @@ import io.github.reactiveraft.api.model.Recovered;
 import io.github.reactiveraft.api.spi.LogStorage;
 import io.github.reactiveraft.api.spi.LogWrite;
 import io.github.reactiveraft.api.spi.StorageIdentity;
+import io.github.reactiveraft.core.internal.files.JournaledLog;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import reactor.core.publisher.Mono;
 
 /**
  * A node's storage, watched: what is being written, and when it is durable, is told to the checks, and what is read
  * back at a start is compared with that. A call takes effect at the end of the time that the io thread charges for it;
  * if the process dies before, the disk says whether some of it is carried out all the same.
  */
-final class SimStorage extends ForwardingStorage {
+final class SimStorage extends ForwardingStorage implements JournaledLog {
 
     private static final int READ_BYTES = 64 * 1024;
 
+    private final JournaledLog journaled;
     private final NodeId node;
     private final ClusterObserver watch;
 
     SimStorage(LogStorage storage, NodeId node, ClusterObserver watch) {
         super(storage);
+        this.journaled = storage instanceof JournaledLog log ? log : writes -> Optional.empty();
         this.node = node;
         this.watch = watch;
     }
@@ -58,5 +63,13 @@ final class SimStorage extends ForwardingStorage {
     public void settled() {
         watch.onSettled(node);
         super.settled();
+    }
+
+    @Override
+    public Optional<Mono<Void>> tryWrite(List<LogWrite> writes) {
+        return journaled.tryWrite(writes).map(durable -> {
+            watch.onWriting(node, writes);
+            return durable.doOnSuccess(none -> watch.onWritten(node, writes));
+        });
     }
 }

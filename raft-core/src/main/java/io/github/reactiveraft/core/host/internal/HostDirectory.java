@@ -6,12 +6,15 @@ import io.github.reactiveraft.api.host.HostAdmin;
 import io.github.reactiveraft.api.spi.LogStorage;
 import io.github.reactiveraft.api.spi.StorageException;
 import io.github.reactiveraft.core.storage.Disk;
-import io.github.reactiveraft.core.storage.HostStorage;
 import io.github.reactiveraft.core.storage.RaftStorage;
 import io.github.reactiveraft.core.storage.StorageSettings;
 import io.github.reactiveraft.core.storage.SystemDisk;
 import io.github.reactiveraft.core.storage.internal.file.ForcedRecoveryFile;
 import io.github.reactiveraft.core.storage.internal.file.IdentityFile;
+import io.github.reactiveraft.core.storage.internal.journal.JournalAccess;
+import io.github.reactiveraft.core.storage.internal.journal.JournalStorage;
+import io.github.reactiveraft.core.storage.internal.log.SegmentSizes;
+import io.github.reactiveraft.core.storage.internal.recovery.FileLogStorage;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -28,9 +31,10 @@ import java.util.stream.Stream;
  * The files of a host in a directory. The catalog's files are at its top, unless that was a single node's; see
  * {@link AdoptedFiles}. Each replica has an ordinary directory in {@code groups}.
  */
-public final class HostDirectory implements HostStorage {
+public final class HostDirectory implements JournalStorage {
     private static final String DELETED = ".deleted";
     private static final StorageSettings SEGMENTS = new StorageSettings(8 << 20);
+    private static final int JOURNAL_BYTES = 8 << 20;
 
     private final Path root;
     private final Path catalog;
@@ -58,6 +62,38 @@ public final class HostDirectory implements HostStorage {
     @Override
     public LogStorage log(GroupId group) {
         return logIn(groups.resolve(group.toString()));
+    }
+
+    @Override
+    public LogStorage log(GroupId group, JournalAccess access) {
+        return new FileLogStorage(
+                new SystemDisk(groups.resolve(group.toString()), background),
+                SegmentSizes.of(SEGMENTS.segmentBytes(), true),
+                access);
+    }
+
+    @Override
+    public Disk journalDirectory() {
+        return catalogCopy();
+    }
+
+    @Override
+    public int journalBytes() {
+        return JOURNAL_BYTES;
+    }
+
+    @Override
+    public List<Disk> replicaDirectories() throws IOException {
+        List<Disk> found = new ArrayList<>();
+        // Directories move in this direction.
+        for (Path parent : List.of(root.resolve("import"), groups)) {
+            if (Files.isDirectory(parent)) {
+                try (DirectoryStream<Path> all = Files.newDirectoryStream(parent, Files::isDirectory)) {
+                    all.forEach(directory -> found.add(new SystemDisk(directory, background)));
+                }
+            }
+        }
+        return found;
     }
 
     private LogStorage logIn(Path directory) {

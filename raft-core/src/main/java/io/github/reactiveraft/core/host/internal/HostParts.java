@@ -12,11 +12,13 @@ import io.github.reactiveraft.api.spi.HostTransport;
 import io.github.reactiveraft.api.spi.NodeTime;
 import io.github.reactiveraft.core.host.internal.replica.HostLevels;
 import io.github.reactiveraft.core.host.internal.replica.HostedReplica;
+import io.github.reactiveraft.core.host.internal.replica.TurnQueue;
 import io.github.reactiveraft.core.runtime.IoLane;
 import io.github.reactiveraft.core.runtime.RunningNode;
 import io.github.reactiveraft.core.runtime.StepObserver;
 import io.github.reactiveraft.core.storage.HostStorage;
 import io.github.reactiveraft.core.storage.internal.file.BackgroundWork;
+import io.github.reactiveraft.core.storage.internal.journal.HostJournal;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.SortedSet;
@@ -30,6 +32,8 @@ import reactor.core.scheduler.Scheduler;
  * What a host is built from.
  *
  * @param loops the pool for the loops of groups
+ * @param turns runs those loops on that pool
+ * @param journal null if the storage cannot keep one
  * @param io the pool for file work
  * @param adopted the single node whose directory the host is started on, if any
  * @param starter starts a replica with these settings; called on the host's loop
@@ -41,6 +45,8 @@ public record HostParts(
         HostTransport transport,
         HostStorage storage,
         Scheduler loops,
+        TurnQueue turns,
+        @Nullable HostJournal journal,
         Scheduler io,
         NodeTime time,
         long memoryBytes,

@@ -36,6 +36,7 @@ import io.github.reactiveraft.core.runtime.RunningNode;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.group.OneWayPeers;
 import io.github.reactiveraft.core.runtime.internal.loop.RaftLoop;
+import io.github.reactiveraft.core.storage.internal.journal.HostJournal;
 import java.io.UncheckedIOException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -245,6 +246,7 @@ public final class HostRuntime implements RaftHost {
     Mono<Void> stop() {
         return Mono.<Mono<Void>>create(sink -> catalogLoop.execute(() -> sink.success(replicas.close())))
                 .flatMap(closed -> closed)
+                .then(Mono.justOrEmpty(parts.journal()).flatMap(HostJournal::close))
                 .doOnTerminate(() -> {
                     subscription.dispose();
                     views.tryEmitComplete();

@@ -25,6 +25,7 @@ import reactor.core.scheduler.Schedulers;
 public record HostThreads(
         Scheduler loops,
         Scheduler io,
+        Scheduler journal,
         Executor background,
         Scheduler starts,
         Scheduler state,
@@ -35,7 +36,7 @@ public record HostThreads(
     private static final int START_THREADS = 4;
 
     public static HostThreads lent(Scheduler loops, Scheduler io) {
-        return new HostThreads(loops, io, Runnable::run, io, io, io, io, () -> {});
+        return new HostThreads(loops, io, io, Runnable::run, io, io, io, io, () -> {});
     }
 
     public static HostThreads own(NodeId self, int loopCount, int blockingCount) {
@@ -44,21 +45,23 @@ public record HostThreads(
         loops.setRemoveOnCancelPolicy(true);
         loops.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
         ThreadPoolExecutor io = pool("raft-io-" + self, blockingCount);
+        ThreadPoolExecutor journal = pool("raft-journal-" + self, 1);
         ThreadPoolExecutor background = pool("raft-disk-" + self, BACKGROUND_THREADS);
         ThreadPoolExecutor starts = pool("raft-start-" + self, START_THREADS);
         ThreadPoolExecutor state = pool("raft-state-" + self, blockingCount);
         ThreadPoolExecutor queries = pool("raft-query-" + self, blockingCount);
         ThreadPoolExecutor files = pool("raft-files-" + self, blockingCount);
-        Stream.of(loops, io, background, starts).forEach(ThreadPoolExecutor::prestartAllCoreThreads);
+        Stream.of(loops, io, journal, background, starts).forEach(ThreadPoolExecutor::prestartAllCoreThreads);
         return new HostThreads(
                 Schedulers.fromExecutorService(loops),
                 Schedulers.fromExecutor(io),
+                Schedulers.fromExecutor(journal),
                 background,
                 Schedulers.fromExecutor(starts),
                 Schedulers.fromExecutor(state),
                 Schedulers.fromExecutor(queries),
                 Schedulers.fromExecutor(files),
-                () -> Stream.of(loops, io, background, starts, state, queries, files)
+                () -> Stream.of(loops, io, journal, background, starts, state, queries, files)
                         .forEach(ThreadPoolExecutor::shutdown));
     }
 

@@ -220,7 +220,7 @@ final class Replicas {
         slot.closedWith = null;
         HostedReplica replica = new HostedReplica(
                 group,
-                SerialScheduler.loop(parts.loops(), parts.time()),
+                SerialScheduler.loop(parts.turns(), parts.loops(), parts.time()),
                 parts.transport(),
                 budgets,
                 oneWay,

@@ -3,6 +3,7 @@ package io.github.reactiveraft.test.chaos;
 import io.github.reactiveraft.api.host.GroupId;
 import io.github.reactiveraft.api.model.Incarnation;
 import io.github.reactiveraft.api.spi.StorageException;
+import io.github.reactiveraft.core.storage.internal.journal.JournalMark;
 import io.github.reactiveraft.test.disk.CrashDisk;
 import io.github.reactiveraft.test.sim.SimDisk;
 import io.github.reactiveraft.test.sim.SimGroup;
@@ -27,6 +28,8 @@ final class HostMistakes {
         WIPE_HOST,
         WIPE_GROUP,
         LOSE_CATALOG_COPY,
+        LOSE_JOURNAL,
+        DAMAGE_JOURNAL,
         SWAP_HOSTS,
         SWAP_GROUPS,
         OLD_COPY,
@@ -43,7 +46,13 @@ final class HostMistakes {
 
     void make() {
         Kind kind = machines.any(List.of(Kind.values()));
-        boolean losesData = EnumSet.of(Kind.WIPE_HOST, Kind.WIPE_GROUP, Kind.SWAP_GROUPS, Kind.OLD_COPY)
+        boolean losesData = EnumSet.of(
+                        Kind.WIPE_HOST,
+                        Kind.WIPE_GROUP,
+                        Kind.SWAP_GROUPS,
+                        Kind.OLD_COPY,
+                        Kind.LOSE_JOURNAL,
+                        Kind.DAMAGE_JOURNAL)
                 .contains(kind);
         SimHost host = losesData ? machines.victim.orElse(null) : machines.any(cluster.hosts());
         if (host != null && isAvailable(host) && make(kind, host)) {
@@ -65,6 +74,9 @@ final class HostMistakes {
             case WIPE_GROUP ->
                 machines.canSpare(cluster.group(group), host) && whileDown(host, () -> directory.wipe(group));
             case LOSE_CATALOG_COPY -> whileDown(host, directory.catalogCopy()::replace);
+            case LOSE_JOURNAL -> spoilJournal(host, directory.journal()::replace);
+            case DAMAGE_JOURNAL ->
+                spoilJournal(host, () -> flipBits(directory.journal().disk()));
             case SWAP_HOSTS -> swapHosts(host, machines.any(cluster.hosts()));
             case SWAP_GROUPS -> swapGroups(host, group, machines.any(directory.groups()));
             case OLD_COPY -> canSpareAll(host) && setBack(host);
@@ -78,6 +90,32 @@ final class HostMistakes {
                 yield true;
             }
         };
+    }
+
+    private void flipBits(CrashDisk disk) {
+        disk.names("").stream()
+                .filter(name -> disk.size(name) > 0)
+                .forEach(name -> disk.flip(name, machines.random.nextLong(disk.size(name)), 1));
+    }
+
+    private boolean spoilJournal(SimHost host, Runnable spoil) {
+        if (machines.logs(host).values().stream().noneMatch(HostMistakes::needsJournal) || !canSpareAll(host)) {
+            return false;
+        }
+        // After a power cut, damage to the last write could not be told from a torn write.
+        machines.crash(host, false);
+        spoil.run();
+        machines.logs(host).forEach((group, disk) -> {
+            if (needsJournal(disk)) {
+                group.checks().onDamaged(host.id());
+                machines.excuse(disk, StorageException.Reason.CORRUPT);
+            }
+        });
+        return true;
+    }
+
+    private static boolean needsJournal(SimDisk disk) {
+        return disk.disk().names("").contains(JournalMark.NAME);
     }
 
     private boolean canSpareAll(SimHost host) {

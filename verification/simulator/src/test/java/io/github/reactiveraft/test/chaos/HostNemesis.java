@@ -122,6 +122,10 @@ final class HostNemesis {
     private void failOnce(Fault fault, SimHost host) {
         SimDisk disk = machines.any(host.directory().disks());
         machines.excuse(disk, StorageException.Reason.IO);
+        if (fault == Fault.READ_ERROR && disk.equals(host.directory().journal())) {
+            // Any replica may be the one that reads the journal.
+            machines.logs(host).values().forEach(log -> machines.excuse(log, StorageException.Reason.IO));
+        }
         cluster.faults().onFault(fault, host.id());
         if (fault == Fault.READ_ERROR) {
             machines.crash(host, false);

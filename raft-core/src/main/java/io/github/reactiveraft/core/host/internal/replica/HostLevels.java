@@ -13,9 +13,13 @@ public final class HostLevels {
     /** For a host whose heartbeats tell no level. */
     public static final int UNTOLD = 0;
 
+    /** Once the catalog has this command version, no host can go back to a release without a journal. */
+    private static final int JOURNAL_VERSION = 3;
+
     private final int own;
     private final SortedMap<NodeId, Integer> heard = new TreeMap<>();
     private volatile int ofAll = 1;
+    private volatile boolean allowsJournal;
 
     public HostLevels(int own) {
         this.own = Math.min(own, MemberReport.LATEST_LEVEL);
@@ -34,6 +38,7 @@ public final class HostLevels {
      * number. The exception is a catalog that has adopted a group, which has version 2 at level 1 too.
      */
     public void update(Set<NodeId> hosts, int catalogVersion, boolean hasAdopted) {
+        allowsJournal = catalogVersion >= JOURNAL_VERSION;
         heard.keySet().retainAll(hosts);
         int least = heard.values().stream()
                 .mapToInt(level -> level == UNTOLD ? catalogVersion : level)
@@ -45,5 +50,9 @@ public final class HostLevels {
 
     int allowed() {
         return ofAll;
+    }
+
+    boolean allowsJournal() {
+        return allowsJournal;
     }
 }

@@ -304,4 +304,9 @@ public final class HostedReplica implements LocalReplica, GroupHost {
     public int allowedLevel() {
         return levels.allowed();
     }
+
+    /** Whether the next write should go through the host's journal; from any thread. */
+    public boolean wantsJournal() {
+        return levels.allowsJournal() && hasOtherBusyGroup();
+    }
 }

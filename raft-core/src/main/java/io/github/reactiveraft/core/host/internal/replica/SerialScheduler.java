@@ -3,6 +3,7 @@ package io.github.reactiveraft.core.host.internal.replica;
 import io.github.reactiveraft.api.spi.NodeTime;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -23,7 +24,7 @@ public final class SerialScheduler extends TimedScheduler {
     private static final long TURN_NANOS = TimeUnit.MICROSECONDS.toNanos(500);
     private static final int TURN_TASKS = 64;
 
-    private final Scheduler pool;
+    private final Executor pool;
     private final Scheduler timers;
     private final NodeTime time;
     private final int turnTasks;
@@ -35,20 +36,23 @@ public final class SerialScheduler extends TimedScheduler {
     private final AtomicInteger turnCount = new AtomicInteger();
     private final Runnable turn = this::turn;
 
-    private SerialScheduler(Scheduler pool, Scheduler timers, NodeTime time, int turnTasks) {
+    /** The thread that runs a task now. It only compares this with itself, so no other needs to see it. */
+    private @Nullable Thread runner;
+
+    private SerialScheduler(Executor pool, Scheduler timers, NodeTime time, int turnTasks) {
         this.pool = pool;
         this.timers = timers;
         this.time = time;
         this.turnTasks = turnTasks;
     }
 
-    public static SerialScheduler loop(Scheduler pool, NodeTime time) {
-        return new SerialScheduler(pool, pool, time, TURN_TASKS);
+    public static SerialScheduler loop(Executor pool, Scheduler timers, NodeTime time) {
+        return new SerialScheduler(pool, timers, time, TURN_TASKS);
     }
 
     /** For tasks that block: each has a turn of its own. */
     public static SerialScheduler blocking(Scheduler pool, Scheduler timers, NodeTime time) {
-        return new SerialScheduler(pool, timers, time, 1);
+        return new SerialScheduler(pool::schedule, timers, time, 1);
     }
 
     @Override
@@ -77,6 +81,28 @@ public final class SerialScheduler extends TimedScheduler {
         return task;
     }
 
+    /**
+     * Runs a short task on the calling thread, which saves two changes of thread. Returns false instead if other tasks
+     * wait or run, unless the caller is the running one.
+     */
+    public boolean runIfIdle(Runnable task) {
+        if (Thread.currentThread().equals(runner)) {
+            task.run();
+            return true;
+        }
+        if (!pending.compareAndSet(0, 1)) {
+            return false;
+        }
+        try {
+            task.run();
+        } finally {
+            if (pending.decrementAndGet() > 0) {
+                askForTurn();
+            }
+        }
+        return true;
+    }
+
     private void add(Task task) {
         tasks.add(task);
         if (pending.getAndIncrement() == 0) {
@@ -86,7 +112,7 @@ public final class SerialScheduler extends TimedScheduler {
 
     private void askForTurn() {
         try {
-            pool.schedule(turn);
+            pool.execute(turn);
         } catch (RejectedExecutionException hostHasEnded) {
             // Late callers still get their answers.
             do {
@@ -100,7 +126,9 @@ public final class SerialScheduler extends TimedScheduler {
         long start = time.nanos();
         int done = 0;
         do {
+            runner = Thread.currentThread();
             tasks.remove().run();
+            runner = null;
             if (pending.decrementAndGet() == 0) {
                 return;
             }

@@ -6,12 +6,14 @@ import io.github.reactiveraft.api.model.SnapshotAdoption;
 import io.github.reactiveraft.api.spi.LogStorage;
 import io.github.reactiveraft.api.spi.LogWrite;
 import io.github.reactiveraft.api.spi.StorageException;
+import io.github.reactiveraft.core.internal.files.JournaledLog;
 import io.github.reactiveraft.core.protocol.Effect.Persist;
 import io.github.reactiveraft.core.runtime.IoLane;
 import io.github.reactiveraft.core.runtime.internal.loop.DrainLoop;
 import io.github.reactiveraft.core.runtime.internal.loop.Stopwatch;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
@@ -74,7 +76,10 @@ public final class LogWriter {
         drain.wake();
     }
 
-    /** Writes what is queued, and emits each group once it is durable. Signals on the io thread. */
+    /**
+     * Writes what is queued, and emits each group once it is durable. Signals on the io thread, or on a loop of the
+     * host.
+     */
     public Flux<List<Persist>> durable() {
         return drain.rounds(this::writeGroup, () -> !queue.isEmpty());
     }
@@ -87,6 +92,17 @@ public final class LogWriter {
         writing = group;
         List<LogWrite> writes = new ArrayList<>(group.size());
         group.forEach(write -> writes.add(toWrite(write)));
+        Optional<Mono<Void>> shared = storage instanceof JournaledLog log ? log.tryWrite(writes) : Optional.empty();
+        if (shared.isPresent()) {
+            Runnable onEnd = stopwatch.start();
+            return shared.get()
+                    .then(Mono.fromSupplier(() -> {
+                        onEnd.run();
+                        writing = List.of();
+                        return group;
+                    }))
+                    .flux();
+        }
         return io.untilThereIsRoom(
                         () -> stopwatch.time(() -> {
                             storage.write(writes);

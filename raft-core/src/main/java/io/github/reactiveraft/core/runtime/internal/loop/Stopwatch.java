@@ -10,4 +10,9 @@ public interface Stopwatch {
 
     /** Does the work, on this thread. */
     <T> T time(Supplier<T> work);
+
+    /** Begins to time work that ends on any thread, which then runs the result. */
+    default Runnable start() {
+        return () -> {};
+    }
 }

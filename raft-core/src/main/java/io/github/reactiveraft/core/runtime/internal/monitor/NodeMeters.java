@@ -109,6 +109,12 @@ public final class NodeMeters implements StepObserver, RequestObserver {
     public Stopwatch stopwatch(ObjLongConsumer<Listener> method) {
         return new Stopwatch() {
             @Override
+            public Runnable start() {
+                long begunAt = time.nanos();
+                return () -> tellTime(method, begunAt);
+            }
+
+            @Override
             public <T> T time(Supplier<T> work) {
                 if (listeners.isEmpty()) {
                     return work.get();

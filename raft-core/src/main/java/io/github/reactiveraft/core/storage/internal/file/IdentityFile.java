@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * node is bound to one.
  *
  * <p>Its version is that of the whole directory. It is raised before anything is written that an earlier release would
- * take for damage: to 2 for changed members, and to 3 for a cluster id.
+ * take for damage: to 2 for changed members, to 3 for a cluster id, and to 4 for a journal.
  *
  * @param version the format version
  * @param initialMembers the initial members; {@link Membership#NONE} for a node that was started to join a cluster
@@ -42,6 +42,9 @@ public record IdentityFile(
     /** The format version in which this file, entries and snapshots may have a cluster id. */
     public static final int CLUSTER_ID = 3;
 
+    /** The format version in which the last entries may be in the journal of a host. */
+    public static final int JOURNAL = 4;
+
     private static final long MAGIC = 0x3144_4954_4641_5246L;
     private static final int MAX_BYTES = 256 * 1024;
 
@@ -57,7 +60,7 @@ public record IdentityFile(
 
     /** The same file for data that belongs to this cluster. */
     public IdentityFile boundTo(ClusterIdentity identity) {
-        return new IdentityFile(CLUSTER_ID, owner, initialMembers, identity);
+        return new IdentityFile(Math.max(version, CLUSTER_ID), owner, initialMembers, identity);
     }
 
     /** The same file with other initial members. */
@@ -80,7 +83,7 @@ public record IdentityFile(
     public static IdentityFile read(Disk disk) throws IOException {
         String path = disk.locate(NAME);
         ByteBuffer content = AtomicFile.read(disk, NAME, MAX_BYTES);
-        ByteBuffer body = ChecksummedBlock.body(content, MAGIC, path, 0, CLUSTER_ID);
+        ByteBuffer body = ChecksummedBlock.body(content, MAGIC, path, 0, JOURNAL);
         try {
             FileOwner owner = FileOwner.read(body);
             SortedSet<NodeId> voters = new TreeSet<>();

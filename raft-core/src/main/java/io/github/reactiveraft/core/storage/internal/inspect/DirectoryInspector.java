@@ -23,6 +23,9 @@ import io.github.reactiveraft.core.storage.internal.file.IdentityFile;
 import io.github.reactiveraft.core.storage.internal.file.MissingTailFile;
 import io.github.reactiveraft.core.storage.internal.file.ReadOnlyDisk;
 import io.github.reactiveraft.core.storage.internal.file.StorageErrors;
+import io.github.reactiveraft.core.storage.internal.journal.JournalMark;
+import io.github.reactiveraft.core.storage.internal.journal.JournalReader;
+import io.github.reactiveraft.core.storage.internal.journal.JournalReplay;
 import io.github.reactiveraft.core.storage.internal.log.FrameRun;
 import io.github.reactiveraft.core.storage.internal.log.LogIndex;
 import io.github.reactiveraft.core.storage.internal.log.Segment;
@@ -35,6 +38,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Inspects a directory with the code that recovers it, and without writing. Holds the same lock as a node. */
@@ -45,13 +49,16 @@ public final class DirectoryInspector implements Closeable {
     private final InspectionFindings findings;
     private final SnapshotInspector snapshots;
     private final LogInspector log;
+    private final JournalReader journals;
+    private JournalReplay replay = JournalReplay.NONE;
     private @Nullable StorageInspection inspection;
     private Membership membership = Membership.NONE;
     private @Nullable FileOwner owner;
     private @Nullable ClusterIdentity cluster;
     private boolean isChosen;
 
-    private DirectoryInspector(Disk disk, @Nullable Closeable lock) {
+    private DirectoryInspector(Disk disk, @Nullable Closeable lock, JournalReader journals) {
+        this.journals = journals;
         this.disk = disk;
         this.lock = lock;
         this.findings = new InspectionFindings(disk);
@@ -62,7 +69,7 @@ public final class DirectoryInspector implements Closeable {
     /** Locks the directory and reads everything once. The caller must close the result. */
     public static DirectoryInspector open(Disk writable) throws IOException {
         Disk disk = new ReadOnlyDisk(writable);
-        DirectoryInspector inspector = new DirectoryInspector(disk, lock(disk));
+        DirectoryInspector inspector = new DirectoryInspector(disk, lock(disk), JournalReader.beside(writable));
         boolean opened = false;
         try {
             inspector.inspect();
@@ -137,6 +144,9 @@ public final class DirectoryInspector implements Closeable {
         if (owner == null) {
             throw new IllegalStateException("Nobody owns " + disk.locate(""));
         }
+        // The directory may be moved to another host next.
+        replay.writeInto(writable);
+        JournalMark.delete(writable);
         new ForcedRecoveryFile(owner, log.index().lastEntry(), term, first).create(writable);
     }
 
@@ -211,14 +221,19 @@ public final class DirectoryInspector implements Closeable {
         HardState state = new HardStateInspector(disk, findings).inspect(names, owner);
         long term = state == null ? Long.MAX_VALUE : state.term();
         snapshots.read(names, owner);
-        log.inspect(names, owner, snapshots.newest(), snapshots.isAnyDamaged());
+        replay = journals.replayFor(disk, names);
+        log.inspect(names, owner, snapshots.newest(), snapshots.isAnyDamaged(), replay);
         boolean isAlone = identity != null
                 && log.isAlone(identity.owner().node(), snapshots.membership(identity.initialMembers()));
         StorageVerdict loss = isAlone ? StorageVerdict.CORRUPT : StorageVerdict.DOUBTFUL;
         EntryId lacking = snapshots.judge(log.index(), log.start(), loss);
         EntryId stored = readStored(names, term);
         EntryId lastKnown = MissingTailFile.latestMissing(
-                List.of(lacking, stored == null ? EntryId.NONE : stored, log.lastKnown(term)),
+                List.of(
+                        lacking,
+                        stored == null ? EntryId.NONE : stored,
+                        log.lastKnown(term),
+                        judgeJournal(names, loss, term)),
                 log.index().lastEntry(),
                 snapshots.newest());
         log.judge(lastKnown.equals(EntryId.NONE) ? StorageVerdict.CLEAN : loss);
@@ -339,5 +354,20 @@ public final class DirectoryInspector implements Closeable {
         FileOwner owner = file.owner();
         return new InspectedIdentity(
                 owner.cluster(), owner.group(), NodeId.of(owner.node()), owner.incarnation(), file.initialMembers());
+    }
+
+    /** Returns the entry that the log may have reached if the journal cannot complete it, and otherwise none. */
+    private EntryId judgeJournal(List<String> names, StorageVerdict verdict, long term) {
+        Optional<StorageException> loss = replay.loss(disk, log.framesEnd());
+        if (loss.isPresent()) {
+            findings.refuse(verdict, JournalMark.NAME, 0, 0, loss.get());
+            return MissingTailFile.endOfTerm(term);
+        }
+        if (names.contains(JournalMark.NAME)) {
+            String what =
+                    "the last entries were read from the host's journal, so copy this directory only together with that";
+            findings.note(StorageVerdict.CLEAN, JournalMark.NAME, 0, 0, what);
+        }
+        return EntryId.NONE;
     }
 }

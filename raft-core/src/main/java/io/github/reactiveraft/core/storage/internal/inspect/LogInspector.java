@@ -10,6 +10,7 @@ import io.github.reactiveraft.core.storage.InspectedSegment;
 import io.github.reactiveraft.core.storage.StorageVerdict;
 import io.github.reactiveraft.core.storage.internal.file.FileOwner;
 import io.github.reactiveraft.core.storage.internal.file.StorageErrors;
+import io.github.reactiveraft.core.storage.internal.journal.JournalReplay;
 import io.github.reactiveraft.core.storage.internal.log.FrameRun;
 import io.github.reactiveraft.core.storage.internal.log.LogIndex;
 import io.github.reactiveraft.core.storage.internal.log.Segment;
@@ -60,6 +61,11 @@ final class LogInspector implements Closeable, LogScan.Report {
         return scan == null ? EntryId.NONE : scan.log().lastKnown(term);
     }
 
+    /** See {@link LogScan#framesEnd}. */
+    long framesEnd() {
+        return scan == null ? 0 : scan.framesEnd();
+    }
+
     /** See {@link LogScanResult#isAlone}. */
     boolean isAlone(String owner, Membership before) {
         return scan == null
@@ -83,7 +89,8 @@ final class LogInspector implements Closeable, LogScan.Report {
      * @param snapshot the last entry of the newest adopted snapshot, {@link EntryId#NONE} if there is none
      * @param isSuspect whether a start would find a damaged snapshot
      */
-    void inspect(List<String> names, @Nullable FileOwner owner, EntryId snapshot, boolean isSuspect)
+    void inspect(
+            List<String> names, @Nullable FileOwner owner, EntryId snapshot, boolean isSuspect, JournalReplay replay)
             throws IOException {
         List<String> found = Segment.inOrder(names);
         if (found.isEmpty()) {
@@ -92,7 +99,7 @@ final class LogInspector implements Closeable, LogScan.Report {
         }
         FileOwner whose = owner == null ? anyOwner(found) : owner;
         for (String name : found) {
-            open(name, whose);
+            open(replay.overlay(disk), name, whose);
         }
         if (opened.isEmpty()) {
             return;
@@ -115,9 +122,9 @@ final class LogInspector implements Closeable, LogScan.Report {
     }
 
     /** Opens a segment, or reports why a node could not. */
-    private void open(String name, FileOwner owner) throws IOException {
+    private void open(Disk replayed, String name, FileOwner owner) throws IOException {
         try {
-            Segment segment = Segment.open(disk, name, owner);
+            Segment segment = Segment.open(replayed, name, owner);
             opened.add(segment);
             Segment before = opened.size() < 2 ? null : opened.get(opened.size() - 2);
             if (before != null && before.header().number() == segment.header().number()) {

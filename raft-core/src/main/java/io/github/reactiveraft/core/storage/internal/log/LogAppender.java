@@ -7,8 +7,10 @@ import io.github.reactiveraft.core.storage.DiskFullException;
 import io.github.reactiveraft.core.storage.internal.file.BackgroundWork;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the log. Frames are collected in one buffer, and normally written and synced once for each group.
@@ -31,6 +33,9 @@ public final class LogAppender {
     private final byte[] frameHeader = new byte[Frame.OVERHEAD];
     private final byte[] blank = new byte[SegmentHeader.MAX_BLANK_BYTES];
     private final List<Segment> segments;
+    /** Frames that only a journal has so far. They come before those in the buffer, and its size limits them. */
+    private final List<ByteBuffer> unwritten = new ArrayList<>();
+
     private ByteBuffer buffer;
     private Segment segment;
     private long position;
@@ -104,17 +109,37 @@ public final class LogAppender {
             EntryBatch part = sizes.first(rest);
             reserve(part.byteCount());
             long at = position;
-            put(Frame.ENTRIES, part.firstIndex(), index.lastTerm(), part);
+            put(buffer, Frame.ENTRIES, part.firstIndex(), index.lastTerm(), part);
             index.append(segment, at, part);
             rest = rest.from(part.lastIndex() + 1);
         }
+    }
+
+    /**
+     * Appends entries without any file work. They stay part of the current group until the next {@link #force}.
+     *
+     * @return the frames for a journal to make durable; null if they are too large, or need another segment
+     */
+    public @Nullable EncodedFrames appendInMemory(EntryBatch entries, int maxBytes) {
+        long needed = FrameSizes.needed(entries.byteCount());
+        if (needed > Math.min(maxBytes, segment.size() - position)) {
+            return null;
+        }
+        // If the last frame is a SYNCED one, a power cut may take it, and would leave a hole before these entries.
+        int before = isMarkedSynced && position > groupStart ? Frame.OVERHEAD : 0;
+        ByteBuffer bytes = ByteBuffer.allocate(before + (int) needed).put(frameHeader, 0, before);
+        long at = position;
+        put(bytes, Frame.ENTRIES, entries.firstIndex(), index.lastTerm(), entries);
+        index.append(segment, at, entries);
+        unwritten.add(bytes.slice(before, (int) needed));
+        return new EncodedFrames(segment.header().number(), at - before, bytes.flip());
     }
 
     /** Removes this index and everything after it; durable after {@link #force}. */
     public void truncateFrom(long from) throws IOException {
         reserve(0);
         long termBefore = index.termAt(from - 1);
-        put(Frame.TRUNCATION, from, termBefore, EntryBatch.empty());
+        put(buffer, Frame.TRUNCATION, from, termBefore, EntryBatch.empty());
         index.truncateFrom(from, termBefore);
     }
 
@@ -149,7 +174,7 @@ public final class LogAppender {
     public void markSynced() throws IOException {
         force();
         if (!isMarkedSynced && position > segment.dataStart() && segment.size() - position >= Frame.OVERHEAD) {
-            put(Frame.SYNCED, index.lastIndex() + 1, index.lastTerm(), EntryBatch.empty());
+            put(buffer, Frame.SYNCED, index.lastIndex() + 1, index.lastTerm(), EntryBatch.empty());
             flush();
             isMarkedSynced = true;
         }
@@ -224,12 +249,12 @@ public final class LogAppender {
         isMarkedSynced = false;
     }
 
-    private void put(int kind, long firstIndex, long previousTerm, EntryBatch entries) {
-        int start = buffer.position();
-        buffer.position(start + Frame.OVERHEAD).put(entries.bytes());
-        int end = buffer.position();
+    private void put(ByteBuffer target, int kind, long firstIndex, long previousTerm, EntryBatch entries) {
+        int start = target.position();
+        target.position(start + Frame.OVERHEAD).put(entries.bytes());
+        int end = target.position();
         crc.reset();
-        crc.update(buffer.duplicate().position(start + Frame.OVERHEAD).limit(end));
+        crc.update(target.duplicate().position(start + Frame.OVERHEAD).limit(end));
         Frame frame = new Frame(
                 position,
                 kind,
@@ -240,18 +265,37 @@ public final class LogAppender {
                 groupStart,
                 previousTerm);
         frame.write(frameHeader, segment);
-        buffer.put(start, frameHeader);
+        target.put(start, frameHeader);
         position = frame.end();
         isMarkedSynced = false;
     }
 
-    private void flush() throws IOException {
+    /** Writes all frames to the segment, so that they can be read. It does not sync them. */
+    public void flush() throws IOException {
         int length = buffer.position();
-        if (length > 0) {
+        if (length > 0 || !unwritten.isEmpty()) {
+            writeUnwritten(position - length);
             buffer.limit(buffer.capacity());
             buffer.put(blank, 0, (int) (segment.header().blankEnd(position) - position));
             segment.file().write(position - length, buffer.flip());
         }
         buffer.clear().limit(buffer.capacity() - blank.length);
+    }
+
+    private void writeUnwritten(long end) throws IOException {
+        if (unwritten.isEmpty()) {
+            return;
+        }
+        int total = unwritten.stream().mapToInt(ByteBuffer::remaining).sum();
+        ByteBuffer chunk = ByteBuffer.allocate(Math.min(total, BUFFER_BYTES));
+        long at = end - total;
+        for (int next = 0; next < unwritten.size(); at += chunk.limit()) {
+            chunk.clear();
+            do {
+                chunk.put(unwritten.get(next++));
+            } while (next < unwritten.size() && unwritten.get(next).remaining() <= chunk.remaining());
+            segment.file().write(at, chunk.flip());
+        }
+        unwritten.clear();
     }
 }

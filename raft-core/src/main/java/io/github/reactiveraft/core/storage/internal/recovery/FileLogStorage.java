@@ -19,14 +19,18 @@ import io.github.reactiveraft.api.spi.StorageIdentity;
 import io.github.reactiveraft.core.internal.files.FileManifest;
 import io.github.reactiveraft.core.internal.files.FileSnapshotStorage;
 import io.github.reactiveraft.core.internal.files.FileSnapshotWriter;
+import io.github.reactiveraft.core.internal.files.JournaledLog;
 import io.github.reactiveraft.core.internal.files.WatchedDirectory;
 import io.github.reactiveraft.core.storage.Disk;
 import io.github.reactiveraft.core.storage.DiskFullException;
+import io.github.reactiveraft.core.storage.internal.file.BackgroundWork;
 import io.github.reactiveraft.core.storage.internal.file.DivergedFile;
 import io.github.reactiveraft.core.storage.internal.file.FileSystems;
 import io.github.reactiveraft.core.storage.internal.file.IdentityFile;
 import io.github.reactiveraft.core.storage.internal.file.MissingTailFile;
 import io.github.reactiveraft.core.storage.internal.file.StorageErrors;
+import io.github.reactiveraft.core.storage.internal.journal.JournalAccess;
+import io.github.reactiveraft.core.storage.internal.journal.JournalReader;
 import io.github.reactiveraft.core.storage.internal.log.SegmentSizes;
 import java.io.Closeable;
 import java.io.IOException;
@@ -34,16 +38,20 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import reactor.core.publisher.Mono;
+import reactor.core.publisher.Sinks;
 
 /**
  * The storage of one node in a directory. After a failed write it refuses all further use: the content of the disk is
  * unknown, and a later successful sync would prove nothing. Only a full disk is harmless, because space is allocated
  * before anything else is changed.
  */
-public final class FileLogStorage implements LogStorage, WatchedDirectory {
+public final class FileLogStorage implements LogStorage, WatchedDirectory, JournaledLog {
 
     public static final String LOCK = "lock";
 
@@ -52,13 +60,22 @@ public final class FileLogStorage implements LogStorage, WatchedDirectory {
     private final Disk disk;
     private final SegmentSizes sizes;
     private final DeletedFilesCheck deletedFiles;
+    private final @Nullable JournalAccess access;
     private @Nullable Closeable lock;
     private @Nullable OpenDirectoryFiles files;
     private @Nullable OpenLog log;
+    private @Nullable JournalUse journal;
+    private @Nullable StorageException checkpointFailure;
     private final SnapshotStorage openSnapshots = new OpenSnapshots();
     private boolean failed;
 
     public FileLogStorage(Disk disk, SegmentSizes sizes) {
+        this(disk, sizes, null);
+    }
+
+    /** @param access null for a log that always syncs by itself */
+    public FileLogStorage(Disk disk, SegmentSizes sizes, @Nullable JournalAccess access) {
+        this.access = access;
         this.disk = disk;
         this.sizes = sizes;
         this.deletedFiles = new DeletedFilesCheck(disk);
@@ -103,8 +120,14 @@ public final class FileLogStorage implements LogStorage, WatchedDirectory {
         OpenDirectoryFiles found = OpenDirectoryFiles.open(disk, names, identity);
         files = found;
         ForcedRecoveryWriter era = ForcedRecoveryWriter.read(disk, found);
-        OpenLog recovering = new OpenLog(disk, found, identity, sizes);
+        JournalReader journals =
+                access == null ? JournalReader.beside(disk) : access.journal().reader();
+        OpenLog recovering = new OpenLog(disk, found, identity, sizes, journals.replayFor(disk, names));
         log = recovering;
+        JournalAccess given = access;
+        if (given != null) {
+            journal = new JournalUse(disk, recovering, given, () -> given.io().execute(this::checkpoint));
+        }
         return era.begin(recovering);
     }
 
@@ -122,6 +145,54 @@ public final class FileLogStorage implements LogStorage, WatchedDirectory {
         failed = false;
     }
 
+    @Override
+    public Optional<Mono<Void>> tryWrite(List<LogWrite> writes) {
+        JournalAccess given = access;
+        if (given == null || !given.isWanted().getAsBoolean()) {
+            return Optional.empty();
+        }
+        Sinks.Empty<Void> durable = Sinks.unsafe().empty();
+        Consumer<Boolean> onEnd = isDurable -> {
+            if (isDurable) {
+                durable.tryEmitEmpty();
+            } else {
+                given.io().execute(() -> syncInstead(durable));
+            }
+        };
+        AtomicBoolean isTaken = new AtomicBoolean();
+        boolean hasRun = given.runIfIdle().test(() -> {
+            if (journal != null && !failed) {
+                failed = true;
+                isTaken.set(journal.tryWrite(writes, onEnd));
+                failed = false;
+            }
+        });
+        return hasRun && isTaken.get() ? Optional.of(durable.asMono()) : Optional.empty();
+    }
+
+    private void syncInstead(Sinks.Empty<Void> durable) {
+        try {
+            prepareAhead();
+            durable.tryEmitEmpty();
+        } catch (RuntimeException | Error failure) {
+            durable.tryEmitError(failure);
+        }
+    }
+
+    /** Syncs the segment because the journal asks for it. Nobody waits for this, so the next call reports a failure. */
+    private void checkpoint() {
+        JournalUse use = journal;
+        if (use != null && !failed) {
+            try {
+                prepareAhead();
+            } catch (StorageException failure) {
+                LOG.error("{} cannot be synced, so its replica stops when it is next used", directory(), failure);
+                checkpointFailure = failure;
+                use.close();
+            }
+        }
+    }
+
     /** A full disk is the only harmless failure, because nothing was written yet. */
     private void prepare(OpenLog open, List<LogWrite> writes) throws IOException {
         try {
@@ -135,13 +206,12 @@ public final class FileLogStorage implements LogStorage, WatchedDirectory {
     @Override
     public void prepareAhead() {
         OpenLog open = requireOpen();
-        failed = true;
-        try {
+        change(() -> {
             open.prepareAhead();
-        } catch (IOException e) {
-            throw failedWrite(e);
-        }
-        failed = false;
+            if (journal != null) {
+                journal.onSynced();
+            }
+        });
     }
 
     @Override
@@ -153,8 +223,10 @@ public final class FileLogStorage implements LogStorage, WatchedDirectory {
 
     @Override
     public EntryBatch read(long fromIndex, int maxBytes) {
+        OpenLog open = requireOpen();
+        change(open::flush);
         try {
-            return requireOpen().read(fromIndex, maxBytes);
+            return open.read(fromIndex, maxBytes);
         } catch (IOException e) {
             throw StorageErrors.io(directory(), "Reading from", e);
         }
@@ -171,22 +243,24 @@ public final class FileLogStorage implements LogStorage, WatchedDirectory {
 
     @Override
     public void supersede() {
-        OpenLog open = requireOpen();
-        failed = true;
-        try {
-            open.supersede();
-        } catch (IOException e) {
-            throw failedWrite(e);
-        }
-        failed = false;
+        change(requireOpen()::supersede);
     }
 
     @Override
     public void settled() {
-        requireOpen();
+        OpenLog open = requireOpen();
+        change(() -> {
+            // The entries that replace the lost ones may still be on their way to the journal.
+            open.write(List.of());
+            MissingTailFile.delete(disk);
+        });
+    }
+
+    /** Does file work after whose failure memory and disk may differ. */
+    private void change(BackgroundWork.Work work) {
         failed = true;
         try {
-            MissingTailFile.delete(disk);
+            work.run();
         } catch (IOException e) {
             throw failedWrite(e);
         }
@@ -213,6 +287,9 @@ public final class FileLogStorage implements LogStorage, WatchedDirectory {
         OpenLog open = log;
         if (open != null && !failed) {
             deletedFiles.requireFiles(open);
+            if (journal != null) {
+                journal.checkFiles();
+            }
         }
     }
 
@@ -230,12 +307,21 @@ public final class FileLogStorage implements LogStorage, WatchedDirectory {
     public void close() {
         OpenLog open = log;
         if (open != null && !failed) {
-            quietly(open::finish);
+            quietly(() -> {
+                open.finish();
+                if (journal != null) {
+                    journal.leave();
+                }
+            });
         }
         release();
     }
 
     private void release() {
+        if (journal != null) {
+            journal.close();
+            journal = null;
+        }
         if (log != null) {
             quietly(log::stopBackground);
             log.snapshots().close();
@@ -280,6 +366,9 @@ public final class FileLogStorage implements LogStorage, WatchedDirectory {
     }
 
     private void requireSound() {
+        if (checkpointFailure != null) {
+            throw checkpointFailure;
+        }
         if (failed) {
             throw new StorageException(
                     Reason.IO,

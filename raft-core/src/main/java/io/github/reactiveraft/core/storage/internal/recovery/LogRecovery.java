@@ -6,6 +6,8 @@ import io.github.reactiveraft.api.spi.StorageException;
 import io.github.reactiveraft.core.storage.Disk;
 import io.github.reactiveraft.core.storage.internal.file.AtomicFile;
 import io.github.reactiveraft.core.storage.internal.file.MissingTailFile;
+import io.github.reactiveraft.core.storage.internal.journal.JournalMark;
+import io.github.reactiveraft.core.storage.internal.journal.JournalReplay;
 import io.github.reactiveraft.core.storage.internal.log.LogIndex;
 import io.github.reactiveraft.core.storage.internal.log.Segment;
 import io.github.reactiveraft.core.storage.internal.log.SegmentHeader;
@@ -38,12 +40,14 @@ final class LogRecovery {
     private final LogIndex index;
     private final int entryBytes;
     private final EntryId snapshot;
+    private final JournalReplay replay;
     private final RecoveryReport report = new RecoveryReport();
     private EntryId lastKnown = EntryId.NONE;
     private List<LogIndex> stranded = List.of();
 
     /** @param index empty; receives the recovered log */
-    LogRecovery(Disk disk, OpenDirectoryFiles files, LogIndex index, int entryBytes) {
+    LogRecovery(Disk disk, OpenDirectoryFiles files, LogIndex index, int entryBytes, JournalReplay replay) {
+        this.replay = replay;
         this.disk = disk;
         this.files = files;
         this.index = index;
@@ -57,6 +61,7 @@ final class LogRecovery {
      * @param segmentBytes the length of a new segment, if one is needed
      */
     SegmentScan.End run(int segmentBytes) throws IOException {
+        replay.writeInto(disk);
         List<SegmentSequence> sequences = files.segments().stream()
                 .map(segment -> SegmentSequence.of(segment.header()))
                 .toList();
@@ -73,6 +78,9 @@ final class LogRecovery {
         deleteTemporary();
         report.dropTornTail();
         makeDurable(end);
+        if (files.names().contains(JournalMark.NAME)) {
+            JournalMark.delete(disk);
+        }
         if (isSuspect && isDamagedAtItsEnd(end)) {
             end = continueInNewSegment(segmentBytes);
         }
@@ -111,6 +119,10 @@ final class LogRecovery {
         List<EntryId> candidates = new ArrayList<>();
         candidates.add(MissingTailFile.read(disk, files.names(), term));
         candidates.add(scan.log().lastKnown(term));
+        replay.loss(disk, scan.framesEnd()).ifPresent(why -> {
+            report.damaged(disk.locate(JournalMark.NAME), why);
+            candidates.add(MissingTailFile.endOfTerm(term));
+        });
         for (Map.Entry<EntryId, StorageException> each :
                 files.snapshots().damagedAfterNewest().entrySet()) {
             if (!files.snapshots().isDispensable(each.getKey(), index)) {

@@ -30,6 +30,7 @@ public final class LogScan {
     private boolean isDamaged;
     private boolean isLossUnknown;
     private SegmentScan.End end;
+    private long framesEnd;
 
     /** Receives everything unusual. */
     public interface Report {
@@ -72,6 +73,11 @@ public final class LogScan {
     /** The end of the last segment; if damaged, the end of its file, so that nothing is written behind damage. */
     SegmentScan.End end() {
         return end;
+    }
+
+    /** The position after the last valid frame of the last segment. */
+    public long framesEnd() {
+        return framesEnd;
     }
 
     /** Call if other files on the disk are damaged: then an apparent torn write may be damage, too. */
@@ -127,6 +133,7 @@ public final class LogScan {
     }
 
     private void finish(Segment segment) {
+        framesEnd = end.position();
         if (isLossUnknown) {
             report.lost(log.isConnected() ? 0 : log.expectedIndex(), 0);
         }

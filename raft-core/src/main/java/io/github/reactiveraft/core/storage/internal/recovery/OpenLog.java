@@ -14,7 +14,9 @@ import io.github.reactiveraft.core.storage.DiskFullException;
 import io.github.reactiveraft.core.storage.internal.file.BackgroundWork;
 import io.github.reactiveraft.core.storage.internal.file.HardStateFile;
 import io.github.reactiveraft.core.storage.internal.file.IdentityFile;
+import io.github.reactiveraft.core.storage.internal.journal.JournalReplay;
 import io.github.reactiveraft.core.storage.internal.log.AppendChecks;
+import io.github.reactiveraft.core.storage.internal.log.EncodedFrames;
 import io.github.reactiveraft.core.storage.internal.log.LogAppender;
 import io.github.reactiveraft.core.storage.internal.log.LogIndex;
 import io.github.reactiveraft.core.storage.internal.log.LogReader;
@@ -25,6 +27,7 @@ import io.github.reactiveraft.core.storage.internal.snapshot.SnapshotFiles;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The open log: recovers it, and then writes and reads it. */
 final class OpenLog {
@@ -42,13 +45,14 @@ final class OpenLog {
     private final List<LogIndex> stranded;
 
     /** Recovers the log and stores the new opening number. Refuses unusable directories before any change. */
-    OpenLog(Disk disk, OpenDirectoryFiles files, StorageIdentity identity, SegmentSizes sizes) throws IOException {
+    OpenLog(Disk disk, OpenDirectoryFiles files, StorageIdentity identity, SegmentSizes sizes, JournalReplay replay)
+            throws IOException {
         this.background = new BackgroundWork(disk);
         this.files = files;
         this.identityFile = new OpenIdentityFile(disk, files.identity());
         this.isOneOfMany = sizes.isGrowing();
         this.entryBytes = identity.entryBytes();
-        LogRecovery recovery = new LogRecovery(disk, files, index, entryBytes);
+        LogRecovery recovery = new LogRecovery(disk, files, index, entryBytes, replay);
         SegmentScan.End end = recovery.run(sizes.first());
         this.lastKnown = recovery.lastKnown();
         this.stranded = recovery.stranded();
@@ -159,6 +163,28 @@ final class OpenLog {
         } finally {
             appender.closeSpares();
         }
+    }
+
+    /** See {@link LogAppender#appendInMemory}. Also returns null unless the writes only append entries. */
+    @Nullable
+    EncodedFrames appendInMemory(List<LogWrite> writes, int maxBytes) {
+        List<EntryBatch> parts = new ArrayList<>(writes.size());
+        long bytes = 0;
+        for (LogWrite write : writes) {
+            bytes += write.entries().byteCount();
+            boolean onlyAppends = write.hardState() == null && write.adoption() == null && write.truncateFrom() == 0;
+            if (!onlyAppends || write.entries().isEmpty() || bytes > maxBytes) {
+                return null;
+            }
+            parts.add(write.entries());
+        }
+        EntryBatch entries = EntryBatch.join(parts);
+        AppendChecks.require(entries, index.lastIndex(), index.lastTerm(), entryBytes);
+        return appender.appendInMemory(entries, maxBytes);
+    }
+
+    void flush() throws IOException {
+        appender.flush();
     }
 
     /** Carries out writes that were prepared, and makes them durable. */

@@ -28,7 +28,7 @@ class SharedThreadsTest {
             return 0;
         }
     };
-    private final SerialScheduler loop = SerialScheduler.loop(pool, time);
+    private final SerialScheduler loop = SerialScheduler.loop(pool::schedule, pool, time);
 
     @Test
     void pausedTimerKeepsWhatIsLeftOfItsDelay() {
@@ -72,7 +72,7 @@ class SharedThreadsTest {
 
         pool.schedule(() -> {
             IntStream.range(0, 1_000).forEach(i -> loop.schedule(() -> order.add("flood")));
-            SerialScheduler.loop(pool, time).schedule(() -> order.add("quiet"));
+            SerialScheduler.loop(pool::schedule, pool, time).schedule(() -> order.add("quiet"));
         });
 
         assertThat(order).hasSize(1_001);

@@ -1,0 +1,155 @@
+package io.github.reactiveraft.core.storage.internal.journal;
+
+import io.github.reactiveraft.api.spi.NodeTime;
+import io.github.reactiveraft.api.spi.StorageException;
+import io.github.reactiveraft.core.storage.Disk;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.random.RandomGenerator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import reactor.core.publisher.Mono;
+
+/**
+ * The journal of a host. Busy logs copy their frames into it, and acknowledge them after its sync, so that one sync
+ * serves them all. Their own segments are written and synced later; see {@code docs/internals/storage.md}.
+ *
+ * <p>A file is created when a log first asks for it, and is written until the host stops or anything fails. It is never
+ * written again after that, and is deleted once no directory's {@link JournalMark} names it. For any thread.
+ */
+public final class HostJournal {
+
+    private static final Logger LOG = LoggerFactory.getLogger(HostJournal.class);
+
+    /** The least time between two attempts to create a file. */
+    private static final Duration CREATION_PAUSE = Duration.ofSeconds(10);
+
+    private final JournalDirectories storage;
+    private final Disk disk;
+    private final Executor thread;
+    private final Executor loops;
+    private final NodeTime time;
+    private final RandomGenerator random;
+    private final JournalReader reader;
+    private final List<JournalWriter> writers = new CopyOnWriteArrayList<>();
+    private final AtomicLong nextCreation;
+
+    /**
+     * @param thread runs one task at a time, which may block
+     * @param loops runs a task after the turns of groups that are waiting
+     */
+    public HostJournal(
+            JournalDirectories storage, Executor thread, Executor loops, NodeTime time, RandomGenerator random) {
+        this.storage = storage;
+        this.disk = storage.journalDirectory();
+        this.thread = thread;
+        this.loops = loops;
+        this.time = time;
+        this.random = random;
+        this.reader = new JournalReader(disk);
+        this.nextCreation = new AtomicLong(time.nanos());
+    }
+
+    public JournalReader reader() {
+        return reader;
+    }
+
+    /**
+     * Lets a log use the journal. If there is no file yet, it creates one in the background, and returns nothing.
+     *
+     * @param checkpoint asks the log to sync its segment soon; it must not block
+     */
+    public Optional<JournalWriter.Lease> lease(Runnable checkpoint) {
+        Optional<JournalWriter> writer = current();
+        long due = nextCreation.get();
+        if (writer.isEmpty()
+                && time.nanos() - due >= 0
+                && nextCreation.compareAndSet(due, time.nanos() + CREATION_PAUSE.toNanos())) {
+            thread.execute(this::create);
+        }
+        return writer.flatMap(open -> open.lease(checkpoint));
+    }
+
+    private Optional<JournalWriter> current() {
+        return writers.stream().filter(writer -> !writer.isRetired()).findFirst();
+    }
+
+    private void create() {
+        if (current().isPresent()) {
+            return;
+        }
+        try {
+            disk.createDirectories("");
+            // An application may give each start the same random numbers.
+            long id = random.nextLong() ^ time.wallMillis();
+            if (!disk.list("").contains(JournalFile.nameOf(id))) {
+                deleteUnneeded();
+                writers.add(new JournalWriter(new JournalFile(disk, id, storage.journalBytes()), thread, loops));
+            }
+        } catch (IOException failure) {
+            LOG.warn(
+                    "No journal can be created in {}, so each group syncs by itself, which is slower: {}",
+                    disk.locate(""),
+                    failure.toString());
+            deleteUnneeded();
+        }
+    }
+
+    /**
+     * Writing to a deleted file causes no error, so each log with a mark on a real disk calls this regularly. Blocks.
+     */
+    public void retireIfDeleted(Disk replica) {
+        current().ifPresent(writer -> {
+            for (String path : List.of(disk.locate(writer.name()), replica.locate(JournalMark.NAME))) {
+                if (Files.notExists(Path.of(path))) {
+                    LOG.warn(
+                            "{} was deleted while the host ran. The groups sync their own logs now, so nothing is lost",
+                            path);
+                    writer.retire();
+                }
+            }
+        });
+    }
+
+    /** Closes the journal after all logs are closed. It leaves no file unless a log has failed. */
+    public Mono<Void> close() {
+        return Mono.create(sink -> thread.execute(() -> {
+            try {
+                writers.forEach(JournalWriter::retire);
+                deleteUnneeded();
+            } finally {
+                sink.success();
+            }
+        }));
+    }
+
+    private void deleteUnneeded() {
+        reader.forgetScans();
+        writers.removeIf(JournalWriter::isUnused);
+        try {
+            List<String> unneeded = new ArrayList<>(disk.list(""));
+            unneeded.removeIf(JournalFile.NAME.asMatchPredicate().negate());
+            writers.forEach(writer -> unneeded.remove(writer.name()));
+            for (Disk replica : unneeded.isEmpty() ? List.<Disk>of() : storage.replicaDirectories()) {
+                if (replica.list("").contains(JournalMark.NAME)) {
+                    unneeded.remove(JournalMark.read(replica).journalName());
+                }
+                // A mark that was just deleted must not come back after a power cut, when its journal is gone.
+                replica.forceDirectory("");
+            }
+            for (String name : unneeded) {
+                disk.delete(name);
+            }
+        } catch (IOException | StorageException failure) {
+            LOG.info("Old journals stay in {} for now: {}", disk.locate(""), failure.toString());
+        }
+    }
+}

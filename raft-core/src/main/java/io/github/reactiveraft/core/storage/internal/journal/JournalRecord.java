@@ -1,0 +1,69 @@
+package io.github.reactiveraft.core.storage.internal.journal;
+
+import java.nio.ByteBuffer;
+import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The header of a record in a journal file. Its payload is a copy of frames that one log has appended to a segment.
+ *
+ * @param offset how many bytes the journal had taken before; the file is a ring, so this grows beyond its length
+ * @param syncedUpTo all records before this offset were synced when this one was written
+ * @param neededFrom all records before this offset had been synced in their own segments by then
+ * @param log the number in the {@link JournalMark} of the log; 0 in a record that only tells the offsets
+ * @param segment the number of the segment
+ * @param position where the payload belongs in the segment
+ */
+record JournalRecord(
+        long offset, long syncedUpTo, long neededFrom, int log, long segment, long position, int length, int checksum) {
+
+    /** Records begin at multiples of this, so a header never lies in two sectors, or at both ends of the file. */
+    static final int HEADER_BYTES = 64;
+
+    private static final int CHECKED_BYTES = HEADER_BYTES - Integer.BYTES;
+
+    /** Follows the last sync, so that damage is not taken for a torn write. The next record replaces it. */
+    static JournalRecord synced(long offset, long neededFrom) {
+        return new JournalRecord(offset, offset, neededFrom, 0, 0, 0, 0, 0);
+    }
+
+    /** The size of a record with its header and its padding. */
+    static int sizeFor(int payloadBytes) {
+        return HEADER_BYTES + payloadBytes + Math.floorMod(-payloadBytes, HEADER_BYTES);
+    }
+
+    static int checksumOf(ByteBuffer bytes) {
+        CRC32C crc = new CRC32C();
+        crc.update(bytes);
+        return (int) crc.getValue();
+    }
+
+    /** Returns null unless a valid header is there. Commands cannot imitate one, because the id is random. */
+    static @Nullable JournalRecord read(ByteBuffer bytes, int at, long journalId) {
+        if (bytes.getLong(at) != journalId
+                || bytes.getInt(at + CHECKED_BYTES) != checksumOf(bytes.slice(at, CHECKED_BYTES))) {
+            return null;
+        }
+        ByteBuffer in = bytes.slice(at, CHECKED_BYTES).order(bytes.order()).position(Long.BYTES);
+        return new JournalRecord(
+                in.getLong(),
+                in.getLong(),
+                in.getLong(),
+                in.getInt(),
+                in.getLong(),
+                in.getLong(),
+                in.getInt(),
+                in.getInt());
+    }
+
+    ByteBuffer write(ByteBuffer out, long journalId) {
+        int start = out.position();
+        out.putLong(journalId).putLong(offset).putLong(syncedUpTo).putLong(neededFrom);
+        out.putInt(log).putLong(segment).putLong(position).putInt(length).putInt(checksum);
+        return out.putInt(checksumOf(out.slice(start, CHECKED_BYTES)));
+    }
+
+    long end() {
+        return offset + sizeFor(length);
+    }
+}

@@ -1,0 +1,82 @@
+package io.github.reactiveraft.core.storage.internal.journal;
+
+import io.github.reactiveraft.api.spi.StorageException;
+import io.github.reactiveraft.core.storage.Disk;
+import io.github.reactiveraft.core.storage.DiskFile;
+import io.github.reactiveraft.core.storage.ForwardingDisk;
+import io.github.reactiveraft.core.storage.ForwardingFile;
+import io.github.reactiveraft.core.storage.internal.file.StorageErrors;
+import io.github.reactiveraft.core.storage.internal.log.EncodedFrames;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What a journal has for the last segment of one log. A replay can be repeated, because a log never overwrites a frame
+ * while its mark exists.
+ *
+ * @param end the segment's valid frames must reach this position afterwards; {@link Long#MAX_VALUE} if it is unknown
+ * @param problem what to say if they do not
+ */
+public record JournalReplay(String segment, List<EncodedFrames> frames, long end, String problem) {
+
+    public static final JournalReplay NONE = new JournalReplay("", List.of(), 0, "");
+
+    static JournalReplay lost(String problem) {
+        return new JournalReplay("", List.of(), Long.MAX_VALUE, problem);
+    }
+
+    /** Says why acknowledged entries may be lost, if the valid frames of the last segment end at this position. */
+    public Optional<StorageException> loss(Disk log, long framesEnd) {
+        return framesEnd >= end
+                ? Optional.empty()
+                : Optional.of(StorageErrors.corrupt(log.locate(JournalMark.NAME), 0, problem));
+    }
+
+    /** Makes the frames durable in the segment. */
+    public void writeInto(Disk log) throws IOException {
+        if (frames.isEmpty()) {
+            return;
+        }
+        try (DiskFile file = log.open(segment, false)) {
+            long size = file.size();
+            for (EncodedFrames each : frames) {
+                if (each.position() + each.length() <= size) {
+                    file.write(each.position(), each.bytes().duplicate());
+                }
+            }
+            file.force();
+        }
+    }
+
+    /** Shows the directory as it would be after {@link #writeInto}, without changing it. */
+    public Disk overlay(Disk log) {
+        return new ForwardingDisk(log) {
+            @Override
+            public DiskFile open(String name, boolean create) throws IOException {
+                DiskFile file = super.open(name, create);
+                return name.equals(segment) ? overlay(file) : file;
+            }
+        };
+    }
+
+    private DiskFile overlay(DiskFile file) {
+        return new ForwardingFile(file) {
+            @Override
+            public int read(long position, ByteBuffer target) throws IOException {
+                int start = target.position();
+                int count = super.read(position, target);
+                for (EncodedFrames each : frames) {
+                    long from = Math.max(position, each.position());
+                    long to = Math.min(position + count, each.position() + each.length());
+                    if (from < to) {
+                        target.put(start + (int) (from - position), each.bytes(), (int) (from - each.position()), (int)
+                                (to - from));
+                    }
+                }
+                return count;
+            }
+        };
+    }
+}

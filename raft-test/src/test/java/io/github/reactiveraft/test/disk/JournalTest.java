@@ -1,0 +1,226 @@
+package io.github.reactiveraft.test.disk;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+
+import io.github.reactiveraft.api.model.Recovered;
+import io.github.reactiveraft.api.spi.LogStorage;
+import io.github.reactiveraft.core.storage.DiskFile;
+import io.github.reactiveraft.core.storage.internal.file.IdentityFile;
+import io.github.reactiveraft.core.storage.internal.journal.JournalMark;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.TreeSet;
+import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What a log has acknowledged through the journal of its host is there after any failure, or its loss is reported. */
+@ExtendWith(Quiet.class)
+@Tag("slow")
+class JournalTest {
+
+    private static final int STEP_COUNT = 200;
+
+    private final SplittableRandom fate = new SplittableRandom(Long.getLong("raft.seed-offset", 0));
+
+    @Test
+    void everyOperationMayBeTheLast() {
+        LongStream.rangeClosed(1, 2).forEach(this::cutEverywhere);
+    }
+
+    @Test
+    @Tag("sweep")
+    void everyOperationOfManyScriptsMayBeTheLastOrFail() {
+        for (long script : fate.longs(40).toArray()) {
+            cutEverywhere(script);
+            failEverywhere(script);
+        }
+    }
+
+    private void cutEverywhere(long script) {
+        JournalHost whole = new JournalHost(script);
+        whole.run(STEP_COUNT);
+        whole.stop();
+        assertThat(whole.journaledCount).isPositive();
+        for (long cut = 0; cut <= whole.operationCount; cut++) {
+            JournalHost host = new JournalHost(script);
+            host.lastOperation = cut;
+            host.run(STEP_COUNT);
+            host.stop();
+            assertThatCode(() -> recover(host))
+                    .as("script %d, cut after operation %d", script, cut)
+                    .doesNotThrowAnyException();
+        }
+    }
+
+    /** Interrupts the recovery too, and lets some logs wait with theirs while others use a new journal. */
+    private void recover(JournalHost host) {
+        for (int again = fate.nextInt(3); again > 0; again--) {
+            host.restart(fate.nextBoolean() ? CrashDisk::kill : this::cut);
+            host.lastOperation = host.operationCount + fate.nextInt(120);
+            host.run(fate.nextInt(30));
+            host.stop();
+        }
+        assertSurvivesPowerCut(host);
+        host.stop();
+        assertThat(host.journals.names("")).isEmpty();
+    }
+
+    private CrashDisk cut(CrashDisk disk) {
+        return disk.crash(fate);
+    }
+
+    private void assertSurvivesPowerCut(JournalHost host) {
+        host.restart(this::cut);
+        host.logs.forEach(JournalHost.Log::open);
+    }
+
+    @Test
+    void everySyncMayFailAndEveryDiskMayFill() {
+        failEverywhere(3);
+    }
+
+    private void failEverywhere(long script) {
+        for (int disk = 0; disk < 2; disk++) {
+            for (int count = 1; count < 60; count++) {
+                JournalHost host = new JournalHost(script);
+                if (count < 45) {
+                    host.disks().get(disk).failForce(count);
+                } else {
+                    host.disks().get(disk).fullAfter(count - 45L);
+                }
+                host.run(fate.nextInt(STEP_COUNT));
+                host.disks().forEach(CrashDisk::mend);
+                recover(host);
+            }
+        }
+    }
+
+    /** Three logs that have all joined the journal. */
+    private static JournalHost busy() {
+        JournalHost host = new JournalHost(1);
+        host.logs.forEach(JournalHost.Log::open);
+        host.logs.forEach(JournalHost.Log::vote);
+        IntStream.range(0, 7).forEach(round -> host.round(1));
+        assertThat(host.logs).allMatch(log -> log.disk.names("").contains(JournalMark.NAME));
+        return host;
+    }
+
+    @Test
+    void writesOfOneTurnShareOneSync() {
+        JournalHost host = busy();
+        LongSupplier syncs =
+                () -> host.disks().stream().mapToLong(CrashDisk::forceCount).sum();
+        long before = syncs.getAsLong();
+
+        host.round(1);
+
+        assertThat(syncs.getAsLong() - before).isOne();
+    }
+
+    @Test
+    void stalledLogKeepsItsRecordsAndDelaysNobody() {
+        for (int cut = 0; cut < 150; cut++) {
+            JournalHost host = busy();
+            host.logs.get(0).isStalled = true;
+            IntStream.range(0, cut / 5).forEach(round -> host.round(200));
+            assertSurvivesPowerCut(host);
+        }
+    }
+
+    @Test
+    void failedSyncOfTheJournalFailsNoWrite() {
+        JournalHost host = busy();
+        host.journals.failForce(host.journals.forceCount() + 1);
+        host.logs.forEach(log -> log.append(1));
+        host.logs.forEach(log -> log.isStalled = true);
+        host.finishTasks();
+        assertThat(host.logs).as("nothing is acknowledged yet").allMatch(log -> log.possible.size() > 1);
+
+        host.logs.forEach(log -> log.isStalled = false);
+        host.finishTasks();
+
+        assertThat(host.logs).allMatch(log -> log.possible.size() == 1);
+        assertSurvivesPowerCut(host);
+    }
+
+    @Test
+    void failedLogIsReplayedHoweverLongTheOthersGoOn() {
+        JournalHost host = busy();
+        JournalHost.Log failing = host.logs.get(0);
+        failing.disk.failForce(failing.disk.forceCount() + 1);
+        failing.close();
+        failing.isStalled = true;
+        IntStream.range(0, 40).forEach(round -> host.round(200));
+        host.stop();
+
+        assertSurvivesPowerCut(host);
+    }
+
+    @Test
+    void everyDamagedByteIsHarmlessOrReported() {
+        Set<Long> doubtfulCounts = new TreeSet<>();
+        for (int position = 0; position < JournalHost.JOURNAL_BYTES / 4; position++) {
+            JournalHost host = busy();
+            host.restart(CrashDisk::kill);
+            host.journals.flip(host.journals.names("").get(0), position, 1 << position % 8);
+            doubtfulCounts.add(
+                    host.logs.stream().filter(JournalTest::isDoubtful).count());
+        }
+        // Damage to the copy of a frame concerns only its own log.
+        assertThat(doubtfulCounts).contains(0L, 1L);
+    }
+
+    private static boolean isDoubtful(JournalHost.Log log) {
+        LogStorage storage = log.newStorage();
+        Recovered found = storage.open(StorageModel.IDENTITY);
+        if (found.isDoubtful()) {
+            assertThat(found.lastKnown().index())
+                    .isGreaterThanOrEqualTo(log.possible.get(0).log().lastIndex());
+        } else {
+            assertThat(log.possible).containsExactly(StorageModel.in(storage, found));
+        }
+        return found.isDoubtful();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"deleted", "zeroed", "cut off", "marks damaged"})
+    void lostJournalCountsAsDamageAtEveryStart(String how) throws IOException {
+        JournalHost host = busy();
+        host.restart(this::cut);
+        String name = host.journals.names("").get(0);
+        try (DiskFile file = host.journals.open(name, false)) {
+            switch (how) {
+                case "deleted" -> host.journals.delete(name);
+                case "zeroed" -> file.write(0, ByteBuffer.allocate(JournalHost.JOURNAL_BYTES));
+                case "cut off" -> file.truncate(512);
+                default -> host.logs.forEach(log -> log.disk.flip(JournalMark.NAME, 30, 1));
+            }
+        }
+
+        assertThat(host.logs).allMatch(JournalTest::isDoubtful);
+        host.restart(this::cut);
+        assertThat(host.logs).allMatch(JournalTest::isDoubtful);
+    }
+
+    @Test
+    void replayNeedsNoFreeSpace() {
+        JournalHost host = busy();
+        host.disks().forEach(disk -> disk.full(true));
+
+        assertSurvivesPowerCut(host);
+    }
+
+    @Test
+    void directoryHasAVersionThatEarlierReleasesRefuse() throws IOException {
+        assertThat(IdentityFile.read(busy().logs.get(0).disk).version()).isEqualTo(4);
+    }
+}
