@@ -187,4 +187,20 @@ class WholeClusterTest extends HostFixture {
     void membersTellTheReleaseOfTheBuild() throws IOException {
         assertThat(Files.readString(Path.of("pom.xml"))).contains("<version>" + MemberReport.RELEASE + ".");
     }
+
+    @Test
+    void lastReplicaIsFoundThroughAHostWithoutItsData() {
+        electionTimeout = ABOVE_ANY_PAUSE;
+        bootstrap(3);
+        raft("groups create a --kind echo --hosts h2,h3 --prefer h2").done();
+        write("a", "kept");
+        stop(2);
+        start(2, root.resolve("empty"));
+        await("groups --seeds " + address(2), "has lost its majority");
+
+        for (int seed = 1; seed <= 2; seed++) {
+            raft("backup DIR/rescue" + seed + " --group a --unsafe-local --timeout 20s --seeds " + address(seed))
+                    .done();
+        }
+    }
 }

@@ -165,7 +165,7 @@ public final class NodeReport {
                 && distance <= Integer.MAX_VALUE;
     }
 
-    boolean isOfHostWithoutReplica() {
+    public boolean isOfHostWithoutReplica() {
         return groupNumber.isPresent() && voterCount == 0;
     }
 

@@ -103,7 +103,7 @@ final class KnownMembers {
         return isNew;
     }
 
-    private static List<Endpoint> endpoints(Members members, Collection<NodeId> names) {
+    static List<Endpoint> endpoints(Members members, Collection<NodeId> names) {
         return names.stream()
                 .map(name -> endpoint(members.addresses().get(name)))
                 .filter(Objects::nonNull)

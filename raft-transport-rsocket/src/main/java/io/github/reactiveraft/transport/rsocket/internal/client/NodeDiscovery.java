@@ -52,6 +52,9 @@ final class NodeDiscovery implements ClusterBinding.Nodes {
     private final Function<String, Mono<List<InetAddress>>> lookup;
     private volatile Progress progress = new Progress(ANSWER_TIMEOUT);
 
+    /** Where a host without a replica has last said that the replicas are. */
+    private volatile List<Endpoint> replicas = List.of();
+
     /** Of one survey; the next one begins after it has ended. */
     private static final class Progress {
         /** Whether the first node that has answered has sent a report or refused the client. */
@@ -102,6 +105,7 @@ final class NodeDiscovery implements ClusterBinding.Nodes {
                 .flatMapSequential(seed -> addressesOf(seed).startWith(seed))
                 .concatWith(Flux.defer(
                         () -> Flux.fromIterable(links.tracker().members().all())))
+                .concatWith(Flux.fromIterable(links.tracker().hasLeader() ? List.of() : replicas))
                 // Any host tells where a group is.
                 .concatWith(
                         Flux.fromIterable(links.isShared() ? links.connections().working() : List.of()))
@@ -140,6 +144,25 @@ final class NodeDiscovery implements ClusterBinding.Nodes {
                 .doOnNext(survey::onReport)
                 .doOnError(survey::onFailure)
                 .doOnError(failure -> LOG.debug("No report: node={} cause={}", address, failure.toString()))
+                .onErrorComplete()
+                .delayUntil(this::findReplicas);
+    }
+
+    /** Usually the leader tells the members. Without one, this is how the next survey reaches them. */
+    private Mono<?> findReplicas(NodeReport host) {
+        if (!host.isOfHostWithoutReplica()
+                || host.hasLeader()
+                || !links.binding().isBoundTo(host.clusterId())) {
+            return Mono.empty();
+        }
+        return links.reports(
+                        Endpoint.toReach(host.address()),
+                        links.requests(links.binding().pin()))
+                .mapNotNull(LeaderTracker.LeaderReport::members)
+                .next()
+                .doOnNext(told -> replicas = KnownMembers.endpoints(told, told.voters()))
+                .timeout(LOOKUP_TIMEOUT, links.timers())
+                .doOnError(failure -> LOG.debug("No replicas: node={} cause={}", host.address(), failure.toString()))
                 .onErrorComplete();
     }
 
@@ -233,6 +256,7 @@ final class NodeDiscovery implements ClusterBinding.Nodes {
     @Override
     public void onLeft(String reason) {
         LOG.warn("{}", reason);
+        replicas = List.of();
         links.tracker().forget();
     }
 }
