@@ -1,8 +1,21 @@
 /**
- * The state machine that an application writes, the node or client that it uses, and the SPIs.
+ * The interfaces that an application uses to write a replicated state machine and to call it. Begin with these types:
  *
- * <p>All modules of the library are open, so only the compiler keeps applications out of the packages that they do not
- * export. Test runners leave the test kit on the class path, from where it could not reach them otherwise.
+ * <ul>
+ *   <li>{@link io.github.reactiveraft.api.StateMachine} holds your state, and the code that changes and reads it.
+ *   <li>{@link io.github.reactiveraft.api.RaftClient} submits commands, reads the state and watches its changes.
+ *   <li>{@link io.github.reactiveraft.api.RaftNode} is a running member of a cluster, and also a client. You start one
+ *       with {@code RaftServer}, from the module {@code raft-core}.
+ *   <li>{@link io.github.reactiveraft.api.RaftSettings} configures a node.
+ *   <li>{@link io.github.reactiveraft.api.RaftException} says why a call failed, and whether you can retry it.
+ *   <li>{@link io.github.reactiveraft.api.RaftAdmin} changes the members and takes backups.
+ * </ul>
+ *
+ * <p>The package {@link io.github.reactiveraft.api.host} is for running many Raft groups in one process. You need the
+ * packages {@code spi} and {@code model} only to write your own transport or storage.
+ *
+ * <p>All modules of the library are open modules, because test runners put the test kit on the class path, and it needs
+ * their internal packages. So only the compiler keeps applications out of the packages that are not exported.
  */
 @SuppressWarnings({"module", "requires-automatic", "requires-transitive-automatic"})
 open module io.github.reactiveraft.api {

@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
- * What a state machine may use beside the command and its state: the same on every replica. Valid only during the call
- * of {@link StateMachine#apply}.
+ * Gives {@link StateMachine#apply} the time, random numbers and other inputs that are the same on every replica, and
+ * lets it emit changes to watchers. A context is valid only during that call of {@code apply}.
  *
  * @param <R> results, answers and change events
  */
@@ -19,20 +19,20 @@ public interface ApplyContext<R> {
     long term();
 
     /**
-     * The log's time when the leader took the command: never earlier than that of the entry before. Use it in place of
-     * a clock.
+     * The log time of this command: the timestamp that the leader gave it, which is never earlier than that of the
+     * previous entry. Use it in place of a clock.
      *
-     * <p>It starts with the wall clock of the first leader and then runs at the speed of a monotonic clock, also when
-     * the leader changes. If it differs from the leader's wall clock, it approaches that by at most 5 ms a second, so a
-     * lease of a minute keeps its length even if wall clocks jump. After a stop of all members, it continues from their
-     * wall clocks, if those are later than the last entry. If the clocks differ by more than a minute, it takes the
-     * latest time that a majority has reached.
+     * <p>Log time starts with the wall clock of the first leader and then runs at the speed of a monotonic clock, also
+     * when the leader changes. If it differs from the leader's wall clock, it approaches that by at most 5 ms a second,
+     * so a lease of a minute keeps its length even if wall clocks jump. After a stop of all members, it continues from
+     * their wall clocks, if those are later than the last entry. If the clocks differ by more than a minute, it takes
+     * the latest time that a majority has reached.
      */
     Instant timestamp();
 
     /**
-     * The command version in force at this command: behave as that version did. See
-     * {@link StateMachine#commandVersion}.
+     * The command version that the cluster had switched to when this command was logged. Apply the command by the rules
+     * of that version; see {@link StateMachine#commandVersion}.
      */
     default int commandVersion() {
         return 1;
@@ -40,7 +40,7 @@ public interface ApplyContext<R> {
 
     /**
      * The id of the cluster as of this command, the same on every replica. It changes with a restore or a forced
-     * recovery. Empty at feature level 0, where the cluster has none.
+     * recovery. It is empty while the cluster runs at feature level 0, because such a cluster has no id.
      */
     default Optional<ClusterId> clusterId() {
         return Optional.empty();

@@ -3,12 +3,12 @@ package io.github.reactiveraft.api;
 import java.util.Optional;
 
 /**
- * A state machine whose methods may block, as on a database or on files. Its node calls them on threads of their own,
- * still one at a time, and never interrupts them. Heartbeats and elections do not wait for them. Codecs,
- * {@link #validate} and the other methods for any thread must not block even here.
+ * A state machine whose methods may block, for example to access a database or files. Its node calls them on separate
+ * threads, still one at a time, and never interrupts them. Heartbeats and elections do not wait for them. Codecs,
+ * {@link #validate} and the other methods that can be called on any thread still must not block.
  *
- * <p>The state is still the last snapshot and the log after it: the node rebuilds it at every start, so the store need
- * not be durable. When {@link RaftNode#terminated} signals, the last call has returned, and the store can be closed.
+ * <p>The node rebuilds the state from the last snapshot and the log at every start, so your store need not be durable.
+ * When {@link RaftNode#terminated} signals, the last call has returned, and the store can be closed.
  *
  * @param <C> commands, which change the state
  * @param <Q> queries, which only read it
@@ -17,9 +17,10 @@ import java.util.Optional;
 public interface BlockingStateMachine<C, Q, R> extends StateMachine<C, Q, R> {
 
     /**
-     * Makes the state that of a new cluster, whatever an earlier process has left in the store. The node calls it once,
-     * before it applies or restores anything, and only when it has locked its directory. So change the store here and
-     * not in the constructor: a node that is started twice by mistake then does no harm. An exception fails the start.
+     * Resets the store to the initial state of a new cluster, discarding whatever an earlier process has left in it.
+     * The node calls it once, before it applies or restores anything, and only when it has locked its directory. So
+     * change the store here and not in the constructor: a node that is started twice by mistake then does no harm. An
+     * exception fails the start.
      */
     void clear();
 
@@ -36,7 +37,7 @@ public interface BlockingStateMachine<C, Q, R> extends StateMachine<C, Q, R> {
      * Opens a view of the present state, so that queries can run while later commands are applied. At most one view is
      * open at a time, and none during {@link #restore}. An exception fails only the reads that wait for this view.
      *
-     * @return empty, the default, if the queries are to go to {@link #query}, between two batches
+     * @return the view; or empty, the default, to have the node call {@link #query} between batches of commands
      */
     default Optional<QueryView<Q, R>> openView() {
         return Optional.empty();

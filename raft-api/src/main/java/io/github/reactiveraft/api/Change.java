@@ -12,7 +12,10 @@ import java.util.Objects;
  */
 public record Change<R>(long index, R value, WatchPosition position) {
 
-    /** For tests: the only change of its command, in no particular log. */
+    /**
+     * Creates a change for a test. Its position marks it as the only change of its command, and is not tied to a
+     * cluster.
+     */
     public Change(long index, R value) {
         // Tests may count from 0.
         this(index, value, WatchPosition.behind(Math.max(1, index)));

@@ -11,15 +11,18 @@ public final class Chunks {
     private Chunks() {}
 
     /**
-     * For {@link StateMachine#snapshot}: the whole state, encoded, as one chunk.
+     * Wraps an encoded state as a stream of one chunk, which {@link StateMachine#snapshot} can return.
      *
-     * @param encoded must not change any more
+     * @param encoded the whole state; the array is not copied, so do not modify it afterwards
      */
     public static Publisher<ByteBuffer> of(byte[] encoded) {
         return Mono.just(ByteBuffer.wrap(encoded).asReadOnlyBuffer());
     }
 
-    /** For {@link StateMachine#restore}: joins all chunks into one buffer, which is empty if there are none. */
+    /**
+     * Joins the chunks that {@link StateMachine#restore} receives into one buffer, which is empty if there are no
+     * chunks.
+     */
     public static Mono<ByteBuffer> join(Flux<ByteBuffer> chunks) {
         return chunks.reduceWith(Growing::new, Growing::append).map(Growing::whole);
     }

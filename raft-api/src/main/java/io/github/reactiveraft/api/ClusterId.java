@@ -5,8 +5,8 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The 128 random bits that tell one cluster from all others, also from those of the same name. A cluster gets its id
- * when it is bootstrapped, and a new one when it is restored from a backup or recovered by force. Immutable.
+ * A random 128-bit id that distinguishes a cluster from all others, even from those with the same name. A cluster gets
+ * its id when it is bootstrapped, and a new one when it is restored from a backup or recovered by force. Immutable.
  */
 public final class ClusterId {
 
@@ -25,7 +25,7 @@ public final class ClusterId {
         return new ClusterId(high, low);
     }
 
-    /** Draws a new id. */
+    /** Generates a new random id. */
     public static ClusterId random(RandomGenerator random) {
         return new ClusterId(random.nextLong(), random.nextLong());
     }
@@ -65,7 +65,7 @@ public final class ClusterId {
         return Long.hashCode(high ^ low);
     }
 
-    /** 32 hexadecimal digits in lower case. */
+    /** Returns the id as 32 hexadecimal digits in lower case. */
     @Override
     public String toString() {
         return HexFormat.of().toHexDigits(high) + HexFormat.of().toHexDigits(low);

@@ -5,10 +5,10 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A cluster's {@link ClusterId}, and where its first state came from. Immutable. */
+/** A cluster's {@link ClusterId}, and the cluster that it was restored or recovered from, if any. Immutable. */
 public final class ClusterIdentity {
 
-    /** The length of {@link #writeTo}. */
+    /** The number of bytes that {@link #writeTo} writes. */
     public static final int BYTES = 1 + 4 * Long.BYTES;
 
     private static final int RESTORED = 1;
@@ -32,7 +32,7 @@ public final class ClusterIdentity {
     /**
      * The identity of a cluster that began with the state of another one, by a restore or a forced recovery.
      *
-     * @param parent null if that cluster had no id
+     * @param parent the id of the original cluster, or null if it had none
      */
     public static ClusterIdentity restored(ClusterId id, @Nullable ClusterId parent) {
         return new ClusterIdentity(id, true, parent);
@@ -41,7 +41,7 @@ public final class ClusterIdentity {
     /**
      * Reads what {@link #writeTo} has written, and advances the buffer.
      *
-     * @throws IllegalArgumentException if the bytes are no identity
+     * @throws IllegalArgumentException if the bytes are not a valid identity
      */
     public static ClusterIdentity readFrom(ByteBuffer in) {
         if (in.remaining() < BYTES) {
@@ -58,7 +58,10 @@ public final class ClusterIdentity {
         return new ClusterIdentity(id, flags != 0, (flags & HAS_PARENT) == 0 ? null : parent);
     }
 
-    /** Writes flags u8, the id, and the parent or zeros. Ids are big-endian, whatever the order of the buffer. */
+    /**
+     * Writes this identity to a buffer: one byte of flags, the id, and the parent's id or zeros. Ids are big-endian,
+     * whatever the order of the buffer.
+     */
     public void writeTo(ByteBuffer out) {
         ByteBuffer own = ByteBuffer.allocate(BYTES)
                 .put((byte) ((isRestored ? RESTORED : 0) | (parent == null ? 0 : HAS_PARENT)))
@@ -70,7 +73,7 @@ public final class ClusterIdentity {
         out.put(own.array());
     }
 
-    /** What tells this cluster from all others. */
+    /** The unique id of this cluster. */
     public ClusterId id() {
         return id;
     }
@@ -98,7 +101,7 @@ public final class ClusterIdentity {
         return id.hashCode();
     }
 
-    /** For people: the id, and its origin if it was restored. */
+    /** Returns the id as human-readable text, with the cluster's origin if it was restored or recovered. */
     @Override
     public String toString() {
         return isRestored

@@ -29,8 +29,8 @@ public interface Codec<T> {
     T decode(ByteBuffer bytes);
 
     /**
-     * Decodes a value that may be large, such as the writes of a {@link LeaderExecution} in several entries of the log.
-     * By default, it joins them and calls {@link #decode}. Override it to save that copy.
+     * Decodes a large value that arrives in several parts, such as the writes of a {@link LeaderExecution} that span
+     * several log entries. The default joins the parts and calls {@link #decode}. Override it to avoid that copy.
      *
      * @param parts the bytes in their order; the list and its arrays belong to the codec from now on
      */
@@ -42,7 +42,7 @@ public interface Codec<T> {
     }
 
     /**
-     * The length of what {@link #encode} returns. A node asks this of each change that it keeps for watchers, so
+     * The length of what {@link #encode} returns. A node calls this for each change that it keeps for watchers, so
      * override it if the length is known without encoding.
      */
     default int encodedLength(T value) {
@@ -50,9 +50,10 @@ public interface Codec<T> {
     }
 
     /**
-     * A value that the application may modify without affecting this one. A node hands out its results, answers and
-     * changes through this method. By default, it returns texts, numbers, enums and records of those as they are, and
-     * encodes and decodes anything else. Override it to return other immutable values as they are.
+     * Returns a copy that the application may modify without affecting the original. A node passes results, answers and
+     * changes through this method before it hands them out. The default returns strings, numbers, enums and records of
+     * those as they are, and copies anything else by encoding and decoding it. Override it to avoid copying other
+     * immutable values.
      */
     default T unsharedCopy(T value) {
         return ImmutableValues.has(value)
@@ -60,25 +61,29 @@ public interface Codec<T> {
                 : decode(ByteBuffer.wrap(encode(value)).asReadOnlyBuffer());
     }
 
-    /** A codec made of two functions. {@code encode} may return an array that belongs to the value: it is copied. */
+    /**
+     * Creates a codec from two functions. {@code encode} may return an internal array of the value, because the codec
+     * copies it.
+     */
     static <T> Codec<T> of(Function<T, byte[]> encode, Function<ByteBuffer, T> decode) {
         return BuiltInCodecs.of(encode, decode);
     }
 
-    /** A {@code long} in eight bytes, big-endian. */
+    /** Returns a codec that encodes a {@code long} as eight bytes, big-endian. */
     static Codec<Long> int64() {
         return BuiltInCodecs.INT64;
     }
 
     /**
-     * A string in UTF-8. Malformed bytes are refused, not replaced. So is an unpaired surrogate in a command or a
-     * query. In what the state machine makes itself, such as a snapshot, it becomes a question mark.
+     * Returns a codec that encodes strings as UTF-8. Decoding throws if the bytes are malformed. Encoding throws if a
+     * command or a query contains an unpaired surrogate. In the state machine's own output, such as a snapshot, an
+     * unpaired surrogate is replaced by a question mark.
      */
     static Codec<String> utf8() {
         return BuiltInCodecs.UTF8;
     }
 
-    /** Bytes as they are. */
+    /** Returns a codec that copies byte arrays unchanged. */
     static Codec<byte[]> bytes() {
         return BuiltInCodecs.BYTES;
     }

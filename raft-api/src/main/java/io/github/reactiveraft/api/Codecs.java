@@ -3,7 +3,7 @@ package io.github.reactiveraft.api;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The codecs of a state machine: all that a client in another process needs of it.
+ * The codecs of a state machine. A client in another process needs only these, not the state machine itself.
  *
  * @param <C> commands
  * @param <Q> queries
@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  */
 public interface Codecs<C, Q, R> {
 
-    /** The most chars in a topic, see {@link #topicOf}. */
+    /** The maximum length of a topic, in chars; see {@link #topicOf}. */
     int MAX_TOPIC_LENGTH = 2_048;
 
     /** Encodes commands for the log and the network. */
@@ -27,18 +27,18 @@ public interface Codecs<C, Q, R> {
     Codec<R> resultCodec();
 
     /**
-     * The command version that brought a command, see {@link StateMachine#commandVersion}. It is refused with
-     * {@link RaftException.NewerVersion} until that version is in force. Called on any thread; depends on the command
-     * only.
+     * Returns the command version that introduced the given command, 1 by default; see
+     * {@link StateMachine#commandVersion}. The command is refused with {@link RaftException.NewerVersion} until the
+     * cluster has switched to that version. This method is called on any thread, and must depend only on the command.
      */
     default int commandVersionOf(C command) {
         return 1;
     }
 
     /**
-     * The topic of a change, for {@link RaftClient#watch(String, long)}; empty if it has none. Nobody can watch one of
-     * more than {@link #MAX_TOPIC_LENGTH} chars. Called on any thread; depends on the change only, and must be the same
-     * on all members.
+     * Returns the topic of a change, or an empty string if it has none. Clients can subscribe to one topic with
+     * {@link RaftClient#watch(String, long)}. A topic of more than {@link #MAX_TOPIC_LENGTH} chars cannot be watched.
+     * This method is called on any thread. Its result must depend only on the change, and be the same on all members.
      *
      * <p>If this throws or returns null, the change could belong to any topic. So each watch of a topic that reaches it
      * ends with {@link RaftException.Rejected}. The node and all other watches go on.
@@ -48,9 +48,9 @@ public interface Codecs<C, Q, R> {
     }
 
     /**
-     * The place of a change within its topic, so that a member can leave it out for watchers of other ranges of keys,
-     * as it does for the tables of a service. Keys are compared as unsigned bytes. Null, the default, reaches all
-     * watchers.
+     * Returns the key of a change within its topic. A member uses it to filter changes for watchers of a range of keys,
+     * such as those that follow part of a service's table. Keys are compared as unsigned bytes. If this returns null,
+     * which is the default, all watchers of the topic receive the change.
      */
     default byte @Nullable [] keyOf(R change) {
         return null;

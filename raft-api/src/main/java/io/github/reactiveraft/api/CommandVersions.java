@@ -5,9 +5,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * How far an upgrade of the state machine has got; see {@link StateMachine#commandVersion}.
+ * The progress of a rolling upgrade of the state machine; see {@link StateMachine#commandVersion}.
  *
- * @param inForce the newest version whose commands are accepted; it never falls
+ * @param inForce the newest version whose commands are accepted; it never decreases
  * @param understood the newest version that each member understands; 0 if it does not answer
  */
 public record CommandVersions(int inForce, SortedMap<NodeId, Integer> understood) {
@@ -35,7 +35,7 @@ public record CommandVersions(int inForce, SortedMap<NodeId, Integer> understood
         return new CommandVersions(Integer.parseInt(words[0]), understood);
     }
 
-    /** As on the wire: {@code 1 n1=2 n2=1 n3=0}. */
+    /** Returns the version in force and that of each member, in the wire format, such as {@code 1 n1=2 n2=1 n3=0}. */
     @Override
     public String toString() {
         StringBuilder text = new StringBuilder().append(inForce);

@@ -5,9 +5,10 @@ import java.util.List;
 /**
  * What is wrong with a node or its cluster, in one sentence; see {@link RaftNode#diagnosis}.
  *
- * @param cause what is wrong, for programs
+ * @param cause the kind of problem, as a constant that code can test
  * @param members the members to look at, in the order of their names; empty if nothing is wrong with any of them
- * @param sentence names the members, the cause and the next step, for people; its wording may change
+ * @param sentence a human-readable description of the affected members, the cause and what to do next; its wording may
+ *     change
  */
 public record Diagnosis(Cause cause, List<NodeId> members, String sentence) {
 
@@ -50,8 +51,9 @@ public record Diagnosis(Cause cause, List<NodeId> members, String sentence) {
     }
 
     /**
-     * What can be wrong. If several causes hold, the first one here is named, because the cluster gets on soonest if
-     * that one is repaired. Later releases may have more causes.
+     * The kinds of problems that a node can diagnose. If several causes apply, the one that is declared first is
+     * reported; fix it first. Later releases may add causes. "The node" is the one that makes the diagnosis, and "the
+     * member" is one of {@link Diagnosis#members}.
      */
     public enum Cause {
         /** Nothing is wrong. */
@@ -66,9 +68,9 @@ public record Diagnosis(Cause cause, List<NodeId> members, String sentence) {
         PROCESS_STALLED,
         /** The disk is full, or file descriptors have run out. */
         DISK_FULL,
-        /** The disk finishes no writes. */
+        /** Writes to the disk do not complete. */
         DISK_STALLED,
-        /** The member was never heard of: probably it has not been started yet. */
+        /** The node has never heard from the member, which probably has not been started yet. */
         NOT_STARTED,
         /** The member does not answer any more, or is just stopping. */
         UNREACHABLE,
@@ -90,23 +92,25 @@ public record Diagnosis(Cause cause, List<NodeId> members, String sentence) {
         ONE_WAY,
         /** Members were first started with different lists of members. */
         DIFFERENT_MEMBERS,
-        /** Heartbeats come more rarely than the node's election timeout allows. */
+        /** Heartbeats are too far apart for the node's election timeout. */
         TIMING,
         /** The member refuses requests, because it has too many; or its state machine does not keep up. */
         OVERLOADED,
         /** The member has newer entries than the node, so it denies its vote, but it does not start an election. */
         VOTE_DENIED,
-        /** The log has lost entries by damage, and no other member has sent them again yet. */
+        /** Damage has destroyed log entries, and no other member has sent them again yet. */
         LOG_DAMAGED,
         /** The member lost its data, or was started in another directory. */
         DATA_LOST,
         /** The member runs with an older copy of its data. */
         DATA_OUTDATED,
-        /** The member refuses the node's requests for a reason that the sentence quotes. */
+        /** The member refuses the node's requests. {@link Diagnosis#sentence} quotes its reason. */
         REFUSED,
-        /** The process was paused a moment ago, so others had to miss it. */
+        /**
+         * The process was paused recently, for example by garbage collection, and could not answer the other members.
+         */
         STALLED_LATELY,
-        /** The members are looking for a leader, which takes a moment. */
+        /** The members are electing a leader, which takes a moment. */
         ELECTION,
         /**
          * No other cause fits. The sentence names a task that keeps failing in the background, such as taking

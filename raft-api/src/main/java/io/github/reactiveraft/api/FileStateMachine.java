@@ -9,11 +9,12 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /**
- * A state machine whose store lives in files, and whose snapshots are sets of files. A snapshot costs only the files
- * that are new, and a start opens the last one instead of reading it.
+ * A state machine whose store lives in files, and whose snapshots are sets of files. Snapshots are incremental: each
+ * adds only the files that are new. A starting node opens the last snapshot instead of reading all of it.
  *
- * <p>The node owns the store's directory, and makes it anew from the last snapshot at every start. So the store needs
- * no write-ahead log and no syncs. The methods are called on the state thread, between two batches.
+ * <p>The node owns the store's directory, and recreates it from the last snapshot at every start. So the store needs no
+ * write-ahead log and no syncs. The methods are called on the thread that applies commands, between two batches, unless
+ * they say otherwise.
  *
  * <p>A store that finds its files damaged throws a {@link io.github.reactiveraft.api.spi.StorageException} with the
  * reason {@code CORRUPT}, also from a query or a checkpoint. The node then stops. Its next start checks all files, and
@@ -26,9 +27,9 @@ import reactor.core.publisher.Mono;
 public interface FileStateMachine<C, Q, R> extends BlockingStateMachine<C, Q, R> {
 
     /**
-     * Opens the store, which replaces the whole state, also what is kept in fields. The node calls it at its start, and
-     * again after {@link #close} for each snapshot that it restores. An exception stops the node; {@link #close} does
-     * not follow it.
+     * Opens the store in the given directory. This must replace the whole state, including any that is kept in fields.
+     * The node calls it at its start, and again after {@link #close} for each snapshot that it restores. An exception
+     * stops the node; {@link #close} is not called in that case.
      *
      * @param directory empty for the state of a new cluster, or with the files of a {@link #checkpoint} of any member
      */
@@ -39,8 +40,8 @@ public interface FileStateMachine<C, Q, R> extends BlockingStateMachine<C, Q, R>
      * copies of the others. None of them may change afterwards. Commands wait meanwhile. An exception fails this
      * snapshot, not the node.
      *
-     * @param directory empty, and on the store's file system. It takes up to 65,536 files and no subdirectories. A name
-     *     has up to 255 ASCII letters, digits and characters of {@code ._-+=}
+     * @param directory an empty directory on the store's file system. Put at most 65,536 files into it, and no
+     *     subdirectories. A file name may have up to 255 ASCII letters, digits and characters of {@code ._-+=}
      */
     void checkpoint(Path directory) throws IOException;
 
@@ -48,36 +49,38 @@ public interface FileStateMachine<C, Q, R> extends BlockingStateMachine<C, Q, R>
      * Checks a checkpoint by the store's own checksums before it becomes a snapshot, which other members will trust.
      * Called on a thread of its own, while commands go on. It must not change the files. By default it does nothing.
      *
-     * @param newFiles the names of those that no earlier snapshot had
+     * @param newFiles the names of the files that were not part of an earlier snapshot
      */
     default void verify(Path checkpoint, List<String> newFiles) throws IOException {}
 
     /**
-     * Returns true once after work that a start should not repeat, such as building an index. The node then takes a
-     * snapshot. Called on any thread after commands were applied; must not block.
+     * Returns whether the state machine wants the node to take a snapshot now, and clears that request. Return true
+     * once after expensive work that a restart should not repeat, such as building an index. This method is called on
+     * any thread after commands were applied, and must not block.
      */
     default boolean takeWishForCheckpoint() {
         return false;
     }
 
     /**
-     * Whether the store never changes the file of this name, though it may delete it, and notices damage when it reads
-     * it. A start links such a file without reading it. It copies and checks all others, which is the default. Called
-     * on any thread; must not block.
+     * Returns whether a file is immutable: the store may delete it but never modifies it, and detects damage when it
+     * reads it. A starting node hard-links immutable files without reading them, and copies and checks all others. The
+     * default returns false. This method is called on any thread, and must not block.
      */
     default boolean isImmutable(String fileName) {
         return false;
     }
 
     /**
-     * Closes the store, whose directory is then deleted. No view is open, but a batch may be if a command has thrown.
-     * An exception is logged.
+     * Closes the store, whose directory is then deleted. No view is open, but a batch may be unfinished if a command
+     * has thrown. An exception is logged.
      */
     void close() throws IOException;
 
     /**
-     * Converts between checkpoints and streams, as for backups. Override it if members may also run a state machine
-     * that writes its snapshots as streams, such as an earlier release of this one. Asked once, at the start.
+     * Returns the codec that converts between checkpoints and streams, for example for backups. Override it if members
+     * may also run a state machine that writes its snapshots as streams, such as an earlier release of this one. The
+     * node calls this once, when it starts.
      */
     default CheckpointCodec checkpointCodec() {
         return CheckpointCodec.archive();

@@ -10,9 +10,12 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /**
- * The base of a wrapper around a state machine. It passes on every method, also those that later releases add, so the
- * wrapper cannot lose a digest or a wakeup. Override what you want to see. The handlers of a service run behind
- * {@link #leaderExecution}, so {@link #apply} sees only their writes, and {@link #query} nothing.
+ * A base class for wrapping a state machine, for example to add logging. It delegates every method, including those
+ * that later releases add, so that optional ones such as {@link #digest} and {@link #nextWakeup} keep working. Override
+ * the methods that you want to intercept.
+ *
+ * <p>A service of {@code raft-tables} runs its handlers through {@link #leaderExecution}. If you wrap one,
+ * {@link #apply} receives only the writes of its commands, and {@link #query} does not receive its queries.
  *
  * @param <C> commands
  * @param <Q> queries
@@ -23,8 +26,8 @@ public abstract class ForwardingStateMachine<C, Q, R> implements StateMachine<C,
     private final StateMachine<C, Q, R> target;
 
     /**
-     * A wrapper around a {@link BlockingStateMachine} or a {@link FileStateMachine} must implement that interface too,
-     * and pass on its methods. Otherwise its node refuses to start.
+     * Wraps the given state machine. A wrapper around a {@link BlockingStateMachine} or a {@link FileStateMachine} must
+     * implement that interface too, and pass on its methods. Otherwise its node refuses to start.
      */
     protected ForwardingStateMachine(StateMachine<C, Q, R> target) {
         this.target = Objects.requireNonNull(target, "target");

@@ -1,12 +1,12 @@
 package io.github.reactiveraft.api;
 
 /**
- * What probes ask a node; see {@link RaftNode#health}.
+ * The state of a node for readiness and liveness probes; see {@link RaftNode#health}.
  *
- * @param readiness whether the node does its part in the cluster
+ * @param readiness whether the node is ready to serve as a member of the cluster
  * @param isLive false if only a restart helps: the node has ended, or its thread has been blocked for 30 seconds. Never
  *     depends on other members
- * @param reason one sentence, for people; its wording may change
+ * @param reason a human-readable explanation in one sentence; its wording may change
  */
 public record Health(Readiness readiness, boolean isLive, String reason) {
 
@@ -21,22 +21,30 @@ public record Health(Readiness readiness, boolean isLive, String reason) {
                 status.node() + " cannot tell whether it is ready: implement RaftNode.health()");
     }
 
-    /** Whether clients may be sent here, and a rolling update may go on to the next member. */
+    /**
+     * Whether the node is ready: a load balancer may send clients to it, and a rolling update may proceed to the next
+     * member.
+     */
     public boolean isReady() {
         return readiness == Readiness.READY;
     }
 
-    /** Whether a node does its part in the cluster. */
+    /** Whether a node is ready to serve as a member of the cluster, and if not, why. */
     public enum Readiness {
-        /** It has had no leader since it started, or waits to be added to the cluster. */
+        /** The node has had no leader since it started, or waits to be added to the cluster. */
         STARTING,
-        /** It has a leader, but its state is behind, or it is to vote and does not yet. */
+        /** The node has a leader, but its state is behind, or it is still waiting to become a voter. */
         CATCHING_UP,
-        /** It has a leader and a recent state, and its vote counts unless it is meant to be a learner. */
+        /**
+         * The node has a leader and a recent state. Unless it is meant to be a learner, it counts towards the quorum.
+         */
         READY,
-        /** It runs, but has lost its leader, its disk or its thread does not work, or the others do not count it. */
+        /**
+         * The node is running, but it has lost its leader, its disk or its thread does not work, or the other members
+         * do not count it towards the quorum.
+         */
         DEGRADED,
-        /** It was closed, or had to stop. */
+        /** The node was closed, or had to stop. */
         STOPPED
     }
 }

@@ -1,33 +1,36 @@
 package io.github.reactiveraft.api;
 
 /**
- * A state machine's part of the memory budget of its process. Services and the recipes draw on it, so that a command
- * which does not fit is refused before it is logged; see {@link StateMachine#drawOn}. For any thread.
+ * A state machine's part of the memory budget of its process. Services and the recipes use it, so that a command which
+ * does not fit is refused before it is logged; see {@link StateMachine#drawOn}. It is thread-safe.
  *
- * <p>The answers differ between members and over time, so {@link StateMachine#apply} must never depend on them. On a
- * leader, they take the heaps of the other members into account.
+ * <p>The values that it returns differ between members and over time, so {@link StateMachine#apply} must never depend
+ * on them. On a leader, they take the heaps of the other members into account.
  */
 public interface HeapBudget {
 
-    /** For a state machine that runs without a node. */
+    /** A budget without limits, for a state machine that runs without a node. */
     HeapBudget UNLIMITED = new HeapBudget() {};
 
-    /** Tells what the state takes on the heap, or would take there if it is on disk. */
+    /**
+     * Reports how many bytes the state takes on the heap. For a state on disk, report what it would take on the heap.
+     */
     default void resize(long stateBytes) {}
 
     /**
-     * Like {@link #resize}, for the part of a snapshot that is restored so far.
+     * Reports how many bytes of state have been restored from a snapshot so far. Call it instead of {@link #resize}
+     * during a restore.
      *
      * @throws IllegalStateException if the process is about to run out of memory
      */
     default void restored(long stateBytes) {}
 
-    /** By how many bytes the state may grow. It is negative if the reserve is in use. */
+    /** Returns how many more bytes the state may take. The value is negative if the {@link #reserve} is in use. */
     default long room() {
         return Long.MAX_VALUE / 4;
     }
 
-    /** How much further it may grow through work that frees space in the end. */
+    /** Returns how many bytes the state may take beyond {@link #room}, for work that eventually frees space. */
     default long reserve() {
         return 0;
     }
@@ -37,16 +40,20 @@ public interface HeapBudget {
         return Long.MAX_VALUE;
     }
 
-    /** The most bytes of a request or an answer at present. It is copied more often than writes are. */
+    /**
+     * Returns the current size limit of a request or an answer, in bytes. It is lower than {@link #transactionLimit},
+     * because messages are copied more often than writes.
+     */
     default long messageLimit() {
         return transactionLimit() / 2;
     }
 
     /**
-     * Takes memory for the writes of the present {@link LeaderExecution.Batch}, until they are applied.
+     * Tries to reserve memory for the writes of the current {@link LeaderExecution.Batch}, until they are applied.
      *
-     * @param batchBytes the size of all its writes so far
-     * @return false if it has to wait for the writes of other groups
+     * @param batchBytes the total size of the batch's writes so far
+     * @return false if the memory is not available yet and the batch has to wait, for example for the writes of other
+     *     groups
      */
     default boolean tryHold(long batchBytes) {
         return true;

@@ -8,107 +8,142 @@ import java.util.Optional;
 
 /**
  * Lets only the leader run a state machine's commands. The log then holds their writes, which every replica installs in
- * {@link StateMachine#apply}. The services of {@code raft-tables} work like this.
+ * {@link StateMachine#apply}. The services of {@code raft-tables} work like this. Most state machines do not need this
+ * interface.
  *
  * <p>The leader executes a batch of commands against its applied state, proposes their writes, and begins the next
- * batch when these are applied. Writes may still be logged in another term, at another index, or after writes that were
- * not installed. <b>The state machine must notice that in {@code apply}, and install nothing.</b>
+ * batch when these are applied. Even so, writes may end up in the log in another term or at another index than the
+ * leader expected, or after writes that were not installed. <b>The state machine must notice that in {@code apply}, and
+ * install nothing.</b>
  *
- * <p>The methods are called like those of the state machine, except where they say otherwise.
+ * <p>The methods follow the threading rules of the state machine, unless they say otherwise.
  */
 public interface LeaderExecution {
 
-    /** The command version from which on the leader executes. Until that is in force, the log holds commands. */
+    /**
+     * Returns the first command version in which only the leader executes commands. Until the cluster has switched to
+     * that version, the log holds the commands themselves.
+     */
     int commandVersion();
 
-    /** That version is in force, by an entry or a snapshot. It may be called more than once. */
+    /**
+     * Called when a log entry or a snapshot shows that the cluster has switched to {@link #commandVersion}. It may be
+     * called more than once.
+     */
     void switchedOn();
 
-    /** Like {@link #switchedOn()}, and tells the command version in force, which may be a later one. */
+    /**
+     * Called with the version in force when the cluster has switched to {@link #commandVersion} or a later version. It
+     * may be called more than once. The default calls {@link #switchedOn()}.
+     */
     default void switchedOn(int version) {
         switchedOn();
     }
 
-    /** See {@link StateMachine#drawOn}. A state machine that uses the budget gets no calls of {@link #limitHeap}. */
+    /**
+     * Receives the memory budget of the node's process; see {@link StateMachine#drawOn}. A state machine that uses the
+     * budget gets no calls of {@link #limitHeap}.
+     */
     default void drawOn(HeapBudget budget) {}
 
     /**
-     * Whether the state has something of a later release that an {@link StateMachine#upgradeCommand} will turn off;
-     * from any thread. The node then has the leader try that before it becomes ready.
+     * Returns whether the application was rolled back, and the state still has features of the later release that an
+     * {@link StateMachine#upgradeCommand} will turn off. If so, the node lets the leader try that command before it
+     * reports itself ready. Called on any thread.
      */
     default boolean isRolledBack() {
         return false;
     }
 
     /**
-     * Whether no client's command can have been applied yet; from any thread. The leader then switches the version
-     * before its first wakeup, without waiting for members that do not answer.
+     * Returns whether the state is so new that no client's command can have been applied to it. If so, the leader
+     * switches the command version before it submits its first {@link Wakeup}, without waiting for members that do not
+     * answer. Called on any thread.
      */
     boolean isNew();
 
     /**
-     * Whether this member keeps a cluster that logs commands from switching to {@link #commandVersion}, so that it can
-     * still be rolled back; from any thread. A {@link #isNew new} cluster switches all the same.
+     * Returns whether this member prevents a cluster that still logs commands from switching to
+     * {@link #commandVersion}, so that a rollback remains possible. A {@link #isNew new} cluster switches regardless.
+     * Called on any thread.
      */
     boolean holdsSwitch();
 
     /**
-     * The entries up to this index must leave the log, because a later release may not be able to apply them; 0 for
-     * none. The node takes a snapshot for that, and offers no upgrade command until they are gone. From any thread.
+     * Returns the index up to which the log must be compacted, because a later release may be unable to apply those
+     * entries; 0 if there is no need. The node takes a snapshot to delete them, and offers no
+     * {@link StateMachine#upgradeCommand} until they are gone. Called on any thread.
      */
     long compactionIndex();
 
-    /** Why this process needs a restart, which makes its node fail the liveness check; from any thread. */
+    /**
+     * Returns why this process needs a restart, or empty if it does not. A reason makes the node fail its liveness
+     * check. Called on any thread.
+     */
     Optional<String> restartReason();
 
-    /** About how much of the heap the state takes; from any thread. */
+    /** Returns an estimate of how many bytes the state takes on the heap. Called on any thread. */
     default long heapBytes() {
         return 0;
     }
 
-    /** Refuses commands that would make {@link #heapBytes} larger than this; from any thread. */
+    /**
+     * Sets a limit for {@link #heapBytes}: commands that would grow the state beyond it are to be refused. Called on
+     * any thread.
+     */
     default void limitHeap(long bytes) {}
 
     /** Begins a batch on the present state. Entries that are applied later must not change what it reads. */
     Batch begin();
 
-    /** Commands that each see the writes of those before them. */
+    /** A sequence of commands that the leader executes together. Each command sees the writes of the earlier ones. */
     interface Batch {
 
         /**
-         * Runs a command, on a thread that may block. What a handler throws belongs into the writes as its outcome. Any
-         * exception from here but the following stops the node.
+         * Executes a command, on a thread that may block. If the command's handler throws, catch the exception and
+         * record it in the returned writes as the command's outcome. Any exception from this method other than
+         * {@link RaftException.Rejected} stops the node.
          *
-         * @return the command to log in its place, in the encoding of the state machine's command codec
+         * @return the writes, encoded as a command of the state machine's command codec; they are logged instead of the
+         *     original command
          * @throws RaftException.Rejected if the command is not valid, and has changed nothing. It is then not logged
          */
         ByteBuffer execute(ByteBuffer command, Context context);
 
         /**
-         * Like {@link #execute}, but returns the bytes in any number of buffers. Override it if writes can be large.
+         * Executes a command like {@link #execute}, but returns its writes in any number of buffers. Override it if
+         * writes can be large.
          */
         default List<ByteBuffer> executeInParts(ByteBuffer command, Context context) {
             return List.of(execute(command, context));
         }
 
         /**
-         * Answers a query in place of {@link StateMachine#query}, on a thread that may block. Every member begins
-         * batches for that, in which it executes no command. The bytes are those of the state machine's codecs.
+         * Answers a query in place of {@link StateMachine#query}, on a thread that may block. Every member, not only
+         * the leader, begins batches for queries, and executes no commands in those. The query and the answer are
+         * encoded with the state machine's codecs.
          */
         ByteBuffer query(ByteBuffer query);
 
-        /** What is logged for a command that was executed before, or whose session has ended. It writes nothing. */
+        /**
+         * Returns an empty set of writes. It is logged instead of a command that was already executed, or whose session
+         * has ended.
+         */
         ByteBuffer skip();
 
         /**
-         * Called on the node's loop whenever the batch has taken so much longer.
+         * Checks whether a handler has run for too long. The node calls this on its event loop each time that the batch
+         * has run for another {@code step}.
          *
          * @return true if a handler is overdue. The node then abandons the thread, and gives the same requests to a new
          *     batch, which must fail that handler without running it
          */
         boolean isOverdueAfter(Duration step);
 
-        /** Releases the state; from any thread, and perhaps while {@link #execute} still runs. */
+        /**
+         * Releases the state that this batch reads. It is called on any thread, possibly while {@link #execute} is
+         * still running.
+         */
         void close();
     }
 
@@ -118,19 +153,25 @@ public interface LeaderExecution {
         /** The leader's term. */
         long term();
 
-        /** The log's time when the batch began. */
+        /** The log time at which the batch began. */
         Instant timestamp();
 
-        /** The index of their first entry. */
+        /** The expected index of the first log entry with this command's writes. */
         long index();
 
-        /** The index at which writes of this size are applied. It is a later one if they need several entries. */
+        /**
+         * The index at which the command's writes will be applied if they have the given size. It is greater than
+         * {@link #index} if they need several log entries.
+         */
         long applyIndex(int byteCount);
 
-        /** Whether the batch has taken so long that work which can be continued later should stop. */
+        /** Whether the batch has used up its time. If so, stop any work that a later batch can continue. */
         boolean isTimeUp();
 
-        /** Makes the time be up, so that the writes so far are logged before anything else can hold them up. */
+        /**
+         * Ends the batch early: from now on, {@link #isTimeUp} returns true. The writes so far are then logged before
+         * further work can delay them.
+         */
         void endBatch();
     }
 }

@@ -1,7 +1,7 @@
 package io.github.reactiveraft.api;
 
 /**
- * Something that has happened to one member while the members are changed; see {@link RaftAdmin#changeMembers}.
+ * A progress report about one member during a membership change; see {@link RaftAdmin#changeMembers}.
  *
  * @param member the member
  * @param kind what has happened
@@ -11,19 +11,19 @@ public record MemberStep(NodeId member, Kind kind, int percent) {
 
     /** What has happened. More kinds may come in later releases. */
     public enum Kind {
-        /** It was added as a learner. */
+        /** The member was added as a learner. */
         ADDED,
-        /** It has got more of the log. */
+        /** The member has received more of the log; see {@link MemberStep#percent}. */
         CATCHING_UP,
-        /** It votes from now on. */
+        /** The member has become a voter. */
         PROMOTED,
-        /** It votes no more. */
+        /** The member is no longer a voter. */
         DEMOTED,
-        /** It is no longer a member. */
+        /** The member was removed from the cluster. */
         REMOVED
     }
 
-    /** For people. */
+    /** Returns a human-readable description, such as "n4 was added as a learner". */
     @Override
     public String toString() {
         return member

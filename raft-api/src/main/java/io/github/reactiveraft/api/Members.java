@@ -7,21 +7,21 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The members of a cluster, as they are or as they shall be; see {@link RaftAdmin#changeMembers}. Immutable.
+ * The current or desired members of a cluster; see {@link RaftAdmin#changeMembers}. Immutable.
  *
  * <pre>{@code
- * node.members(Members.of("n1", "n2", "n4").at("n4", "host-4:7000"))
- * node.members().flatMapMany(now -> node.members(now.without("n3")))
+ * node.admin().changeMembers(Members.of("n1", "n2", "n4").at("n4", "host-4:7000"))
+ * node.admin().members().flatMapMany(now -> node.admin().changeMembers(now.without("n3")))
  * }</pre>
  *
  * @param voters the voting members, one or more
- * @param learners members that get everything, but do not vote: for reads and watches elsewhere
- * @param preferred voters that shall lead. Another leader hands over to one of them when it has the whole log. Empty if
- *     it does not matter who leads
- * @param addresses where members can be reached, as the transport writes it. A member without one is reached as the
- *     settings of the others say
- * @param version of the members that these were read from: they replace only those, so that no other change gets lost.
- *     0 to replace any
+ * @param learners members that receive the log and serve reads and watches, but do not vote
+ * @param preferred the voters that are preferred as the leader. Any other leader transfers its leadership to one of
+ *     them once that one has the whole log. Empty if it does not matter who leads
+ * @param addresses the addresses of members, in the transport's format. For a member without one, the others use the
+ *     address in their own settings
+ * @param version the version of the membership that this value was read from. A change is rejected if the membership
+ *     has changed since, so that it cannot undo a concurrent change. 0 turns this check off
  */
 public record Members(
         SortedSet<NodeId> voters,
@@ -33,7 +33,8 @@ public record Members(
     /**
      * Copies the sets.
      *
-     * @throws IllegalArgumentException if there is no voter, or a name is given twice or only for an address
+     * @throws IllegalArgumentException if there is no voter, a node is both a voter and a learner, a preferred leader
+     *     is not a voter, or an address belongs to a node that is not a member
      */
     public Members {
         voters = Collections.unmodifiableSortedSet(new TreeSet<>(voters));
@@ -59,13 +60,16 @@ public record Members(
         }
     }
 
-    /** Members of which any voter may lead. */
+    /** Creates members without preferred leaders. */
     public Members(
             SortedSet<NodeId> voters, SortedSet<NodeId> learners, SortedMap<NodeId, String> addresses, long version) {
         this(voters, learners, Collections.emptySortedSet(), addresses, version);
     }
 
-    /** These voters, whatever the members are now. */
+    /**
+     * Returns members that consist of exactly these voters. Their {@link #version} is 0, so they can replace any
+     * current membership.
+     */
     public static Members of(String... voters) {
         SortedSet<NodeId> names = new TreeSet<>();
         for (String voter : voters) {
@@ -74,17 +78,17 @@ public record Members(
         return new Members(names, Collections.emptySortedSet(), Collections.emptySortedMap(), 0);
     }
 
-    /** Also this voter; it may have been a learner. */
+    /** Returns a copy with the given node as a voter. A learner is promoted. */
     public Members with(String voter) {
         return changed(NodeId.of(voter), true, false);
     }
 
-    /** Also this learner; it may have been a voter. */
+    /** Returns a copy with the given node as a learner. A voter is demoted. */
     public Members withLearner(String learner) {
         return changed(NodeId.of(learner), false, true);
     }
 
-    /** All but this member. */
+    /** Returns a copy without the given member. */
     public Members without(String member) {
         return changed(NodeId.of(member), false, false);
     }
@@ -107,14 +111,17 @@ public record Members(
         return new Members(newVoters, newLearners, newPreferred, newAddresses, version);
     }
 
-    /** The same members, one of them at another address. */
+    /** Returns a copy in which the given member has the given address. */
     public Members at(String member, String address) {
         SortedMap<NodeId, String> newAddresses = new TreeMap<>(addresses);
         newAddresses.put(NodeId.of(member), address);
         return new Members(voters, learners, preferred, newAddresses, version);
     }
 
-    /** The same members, led by one of these if one is up to date; by any if none is named. */
+    /**
+     * Returns a copy with these voters as the {@link #preferred} leaders: one of them leads if it is up to date. Pass
+     * no names to let any voter lead.
+     */
     public Members ledBy(String... leaders) {
         SortedSet<NodeId> newPreferred = new TreeSet<>();
         for (String leader : leaders) {
@@ -123,12 +130,14 @@ public record Members(
         return new Members(voters, learners, newPreferred, addresses, version);
     }
 
-    /** Whether these are the same voters and learners. */
+    /**
+     * Whether both have the same voters and the same learners, regardless of addresses, preferred leaders and version.
+     */
     public boolean hasSameNames(Members other) {
         return voters.equals(other.voters) && learners.equals(other.learners);
     }
 
-    /** For people. */
+    /** Returns a human-readable list of the voters, preferred leaders and learners. */
     @Override
     public String toString() {
         return voters

@@ -5,29 +5,30 @@ import reactor.core.Disposable;
 import reactor.core.publisher.Mono;
 
 /**
- * A node that is being measured, until this is disposed; see {@link RaftNode#measure}. Its methods tell present values,
- * on any thread, and never block.
+ * The metrics of a node, from {@link RaftNode#measure}. Dispose this object to stop measuring. Its methods return
+ * current values, can be called on any thread, and never block.
  */
 public interface NodeMetrics extends Disposable {
 
-    /** How many entries the leader has committed, as far as it has told this node, that are not applied here. */
+    /** The number of entries that this node knows the leader to have committed, but has not applied yet. */
     long applyLag();
 
     /**
-     * The time since a majority answered this node as its leader, or since it heard a leader; at most since its start.
+     * On a leader, the time since a majority last answered it; on any other node, the time since it last heard from a
+     * leader. It is never longer than the time since the node started.
      */
     Duration quorumSilence();
 
-    /** The entries that wait for this node's disk. */
+    /** The entries that are waiting to be written to this node's disk. */
     Backlog unwritten();
 
-    /** The entries that this node has taken as the leader, while it was measured, and that wait for a majority. */
+    /** The entries that this node has accepted as the leader since measuring began, and that are not committed yet. */
     Backlog uncommitted();
 
-    /** The client sessions in this replica's state. */
+    /** The number of client sessions in this replica's state. */
     int sessionCount();
 
-    /** The watches that this node serves. */
+    /** The number of watches that this node serves. */
     int watcherCount();
 
     /** How many tasks keep failing in the background, such as taking snapshots. The diagnosis names them. */
@@ -36,51 +37,52 @@ public interface NodeMetrics extends Disposable {
     }
 
     /**
-     * Entries that wait.
+     * The size of a queue of log entries.
      *
-     * @param count how many they are
+     * @param count the number of entries
      * @param bytes their size in the log
      */
     record Backlog(long count, long bytes) {}
 
     /**
-     * Is told what a node does. Called on several threads at once, among them the node's own: it must be quick and
-     * never block. If it throws, that is logged, and it is not called any more.
+     * Receives a node's events and timings. It is called concurrently on several threads, including the node's event
+     * loop, so it must be quick and never block. If it throws, the exception is logged, and the listener is not called
+     * again.
      */
     interface Listener {
 
-        /** A batch of commands took this long from entering the log of this node, which leads, to being committed. */
+        /** Reports, on the leader, how long a batch of commands took from entering the log to being committed. */
         default void appended(long nanos) {}
 
         /**
-         * This node, which leads, takes a command that has a trace.
+         * Called on the leader when it accepts a command that carries a {@link TraceContext}.
          *
-         * @param outcome completes when the command is applied, or nobody waits for that any more; or fails as the
-         *     command does
+         * @param outcome completes when the command is applied or nobody waits for it any more, and fails if the
+         *     command fails
          */
         default void proposed(TraceContext trace, Mono<Void> outcome) {}
 
-        /** A group of writes took this long to be written and synced. */
+        /** Reports how long it took to write a group of log writes and sync them to disk. */
         default void synced(long nanos) {}
 
-        /** The state machine took this long for a batch of entries, with handing over their results. */
+        /** Reports how long it took to apply a batch of entries, including the delivery of their results. */
         default void applied(long nanos) {}
 
-        /** A read took this long to be answered. These are samples: one read is timed at a time. */
+        /** Reports how long a read took. Reads are sampled: only one is timed at a time. */
         default void read(long nanos) {}
 
-        /** This node has begun a term as a candidate. */
+        /** Called when this node has started a new term as a candidate. */
         default void electionStarted() {}
 
-        /** This node has sent a chunk of a snapshot to another member. */
+        /** Called when this node has sent a chunk of a snapshot to another member. */
         default void snapshotSent(long bytes) {}
 
-        /** This node has received a whole snapshot. */
+        /** Called when this node has received a whole snapshot. */
         default void snapshotReceived() {}
 
         /**
-         * This node has turned a request away, because it is overloaded, knows no leader or does not lead. Each attempt
-         * counts; reads that look for a leader together count once.
+         * Called when this node has refused a request because it is overloaded, knows no leader or is not the leader.
+         * It is called for each attempt, but only once for reads that look for a leader together.
          */
         default void refused(RaftException reason) {}
     }

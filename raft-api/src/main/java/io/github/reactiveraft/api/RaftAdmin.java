@@ -6,15 +6,15 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /**
- * What operators do with a cluster: inspect it, change its members, move the leadership, take snapshots and backups.
+ * Administers a cluster: inspects it, changes its members, transfers the leadership, and takes snapshots and backups.
  * Get it from {@link RaftClient#admin()}; it works until that client or node is closed.
  *
  * <pre>{@code
  * client.admin().diagnose().subscribe(diagnosis -> ...);
  * }</pre>
  *
- * <p>Nothing happens before a subscription, and signals arrive on the same threads as those of the client. An
- * implementation of your own fails with {@link UnsupportedOperationException} for each call that it leaves out.
+ * <p>Nothing happens before a subscription, and signals arrive on the same threads as those of the client. If you
+ * implement this interface, the methods that you do not override fail with {@link UnsupportedOperationException}.
  */
 public interface RaftAdmin {
 
@@ -24,18 +24,21 @@ public interface RaftAdmin {
     }
 
     /**
-     * Changes the members of the cluster to these, whatever they are now, and emits each step once. Completes when they
-     * are the members; at once if they are already. The cluster serves its clients meanwhile.
+     * Adds, removes, promotes and demotes members until the cluster has exactly the given ones. The stream emits each
+     * step once, and completes when the change is done, or at once if there is nothing to do. The cluster serves its
+     * clients meanwhile.
      *
-     * <p>New members must be running, with an empty directory. They get the log first and vote when they have almost
-     * all of it; then the other voters change, all at once (thesis §4.3). The target is in the log, so the change goes
-     * on if the leader or the connection is lost, or the subscriber cancels. Another call replaces it at any time: call
-     * this with the former members to cancel it, even if a new member has failed.
+     * <p>New members must be running, with an empty directory. They first receive the log as learners. When they have
+     * almost all of it, the set of voters changes in one step (joint consensus, thesis §4.3).
+     *
+     * <p>The desired members are stored in the log, so the change continues if the leader or the connection is lost, or
+     * the subscriber cancels. Another call replaces the change at any time. To abort it, call this method with the
+     * former members; that works even if a new member has failed.
      *
      * @return the steps; or {@link RaftException.Rejected}, with the reason and nothing changed, if a new member does
-     *     not answer, if the new voters that can be reached are no majority, or if the members have changed since
-     *     {@link Members#version}; or {@link RaftException.Unavailable} if no leader can be reached. If another change
-     *     replaces this one, a node fails with {@code Unavailable}, and a client in another process with
+     *     not answer, if the new voters that can be reached do not form a majority, or if the members have changed
+     *     since {@link Members#version}; or {@link RaftException.Unavailable} if no leader can be reached. If another
+     *     change replaces this one, a node fails with {@code Unavailable}, and a client in another process with
      *     {@code Rejected}
      */
     default Flux<MemberStep> changeMembers(Members wanted) {
@@ -43,8 +46,8 @@ public interface RaftAdmin {
     }
 
     /**
-     * The steps that {@link #changeMembers} would take from the present members to these, or the error with which it
-     * would be refused. Changes nothing. Empty if there is nothing to do.
+     * Does a dry run of {@link #changeMembers}: emits the steps that it would take, or fails with the error that would
+     * refuse it. Nothing is changed. The stream is empty if there is nothing to do.
      */
     default Flux<PlannedStep> planChange(Members wanted) {
         return Flux.error(unsupported("change the members"));
@@ -59,8 +62,8 @@ public interface RaftAdmin {
     }
 
     /**
-     * Why the cluster does not serve, or what else is wrong with it: one sentence with the members, the cause and the
-     * next step. One member asks all others, and tells what it concludes. Works without a leader.
+     * Explains why the cluster is unavailable, or what else is wrong with it, and what to do next. One member asks all
+     * others, and reports its conclusion. This works without a leader.
      */
     default Mono<Diagnosis> diagnose() {
         return Mono.error(unsupported("ask the members"));
@@ -73,16 +76,19 @@ public interface RaftAdmin {
         return Mono.error(unsupported("ask the members"));
     }
 
-    /** Makes another voter the leader, whichever is fittest; see {@link #transferLeadership(NodeId)}. */
+    /**
+     * Transfers the leadership to whichever other voter is best able to take over, and emits its name. See
+     * {@link #transferLeadership(NodeId)} for the errors.
+     */
     default Mono<NodeId> transferLeadership() {
         return Mono.error(unsupported("transfer the leadership"));
     }
 
     /**
-     * Makes a voter the leader (thesis §3.10). Commands and reads wait meanwhile: if it does not take over, for an
-     * election timeout.
+     * Transfers the leadership to the given voter (thesis §3.10). Commands and reads wait during the transfer. If the
+     * voter does not take over, they wait for one election timeout.
      *
-     * @return the voter, once it leads; or {@link RaftException.Rejected} if it is no voter, does not answer, is far
+     * @return the voter, once it leads; or {@link RaftException.Rejected} if it is not a voter, does not answer, is far
      *     behind or has not taken over in time; or {@link RaftException.Unavailable} if no leader can be reached
      */
     default Mono<NodeId> transferLeadership(NodeId voter) {
@@ -90,42 +96,49 @@ public interface RaftAdmin {
     }
 
     /**
-     * Has one member take a snapshot with everything that was acknowledged before the subscription, unless it has one.
-     * A node does so itself; a client in another process asks the leader, if it can.
+     * Takes a snapshot on one member, with everything that was acknowledged before the subscription, unless that member
+     * already has such a snapshot. A node takes the snapshot itself; a client in another process asks the leader, if it
+     * can.
      *
      * @return the last index in the snapshot, once that is on disk; or {@link RaftException.Unavailable} if no leader
-     *     can be reached; or {@link RaftException.Rejected} if the state machine or the disk fails at it
+     *     can be reached; or {@link RaftException.Rejected} if the state machine or the disk fails to write it
      */
     default Mono<Long> takeSnapshot() {
         return Mono.error(unsupported("take snapshots"));
     }
 
-    /** Like {@link #takeSnapshot()}, on this member. A node rejects any name but its own. */
+    /**
+     * Takes a snapshot on the given member; see {@link #takeSnapshot()}. The admin of a node accepts only that node's
+     * own name.
+     */
     default Mono<Long> takeSnapshot(NodeId member) {
         return Mono.error(unsupported("take snapshots"));
     }
 
     /**
-     * The bytes of a backup file, with everything that was acknowledged before the subscription. One member takes a
-     * snapshot and reads it as fast as the subscriber requests; a slow one holds up nothing. {@code Backups} in
-     * raft-core saves, verifies and restores such files.
+     * Streams the bytes of a backup file, with everything that was acknowledged before the subscription. One member
+     * takes a snapshot and reads it as fast as the subscriber requests; a slow subscriber does not delay the cluster.
+     * {@code Backups} in raft-core saves, verifies and restores such files.
      *
-     * @return read-only chunks of up to about 64 KiB, which are a backup only if the stream completes; or an error as
-     *     for a snapshot; or {@link RaftException.Overloaded} if the member sends too many backups already
+     * @return read-only chunks of up to about 64 KiB, which are a backup only if the stream completes; or an error of
+     *     {@link #takeSnapshot()}; or {@link RaftException.Overloaded} if the member sends too many backups already
      */
     default Flux<ByteBuffer> takeBackup() {
         return Flux.error(unsupported("take backups"));
     }
 
-    /** Like {@link #takeBackup()}, from this member. A node rejects any name but its own. */
+    /**
+     * Streams a backup from the given member; see {@link #takeBackup()}. The admin of a node accepts only that node's
+     * own name.
+     */
     default Flux<ByteBuffer> takeBackup(NodeId member) {
         return Flux.error(unsupported("take backups"));
     }
 
     /**
-     * Like {@link #takeBackup(NodeId)}, but of what this member has applied, without asking a leader. It is for a
-     * cluster that has lost its majority. The backup has only committed commands, but may lack any number of the latest
-     * ones, and its file is marked as such.
+     * Streams a backup of what the given member has applied, like {@link #takeBackup(NodeId)} but without asking a
+     * leader. It is for a cluster that has lost its majority. The backup has only committed commands, but may lack any
+     * number of the latest ones, and its file is marked as such.
      */
     default Flux<ByteBuffer> unsafeLocalBackup(NodeId member) {
         return Flux.error(unsupported("take local backups"));

@@ -9,8 +9,8 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /**
- * Sends commands and queries to a replicated state machine, and watches its changes. The same on a member of the
- * cluster ({@link RaftNode}) and in any other process.
+ * Sends commands and queries to a replicated state machine, and watches its changes. The interface is the same on a
+ * member of the cluster ({@link RaftNode}) and in any other process.
  *
  * <pre>{@code
  * client.submit(command).subscribe(result -> ...);
@@ -27,7 +27,7 @@ import reactor.core.publisher.Mono;
  */
 public interface RaftClient<C, Q, R> {
 
-    /** The most commands of one {@link #submitAll} that are under way at a time. */
+    /** The maximum number of commands that one {@link #submitAll} stream has in flight. */
     int STREAM_WINDOW = 256;
 
     /**
@@ -35,8 +35,8 @@ public interface RaftClient<C, Q, R> {
      *
      * <p>The {@code Mono} stands for one command, which is executed once (thesis §6.3). If the answer is lost, the
      * client asks the cluster for it again, for a limited time. Subscribing again (retry, repeat) is safe, too: a
-     * command that was definitely not executed is sent again; otherwise the same outcome is repeated. A cancelled
-     * command may still be executed if it was sent already.
+     * command that was definitely not executed is sent again; otherwise the subscriber gets the same outcome as before.
+     * A cancelled command may still be executed if it was sent already.
      *
      * @return the result; or a {@link RaftException}, of which only {@link OutcomeUnknown} leaves open whether the
      *     command was, or will be, executed
@@ -49,9 +49,10 @@ public interface RaftClient<C, Q, R> {
      * subscriber takes results. Those that are under way together may be executed in any order.
      *
      * <p>Each subscription executes the commands anew. After a command has failed, no further ones are sent. Its error
-     * ends the stream after the results of all earlier commands, so their number tells which one it was; the message of
-     * {@link OutcomeUnknown} says it, too. Commands after it may have been executed, or be executed later, if they were
-     * under way. An error of the given stream likewise comes after the results of its commands.
+     * ends the stream after the results of all earlier commands, so the number of results tells you which command
+     * failed; the message of {@link OutcomeUnknown} says it, too. Commands after it may have been executed, or be
+     * executed later, if they were under way. An error of the given stream likewise comes after the results of its
+     * commands.
      */
     default Flux<R> submitAll(Publisher<? extends C> commands) {
         return Flux.defer(() -> {
@@ -76,7 +77,10 @@ public interface RaftClient<C, Q, R> {
                                 "Command " + number + " of the stream: " + unknown.getMessage(), unknown));
     }
 
-    /** A linearizable read, see {@link ReadMode#LINEARIZABLE}. */
+    /**
+     * Answers a query from a state that includes every command acknowledged before the read began; see
+     * {@link ReadMode#LINEARIZABLE}.
+     */
     default Mono<R> read(Q query) {
         return read(query, ReadMode.LINEARIZABLE);
     }
@@ -90,27 +94,30 @@ public interface RaftClient<C, Q, R> {
     Mono<R> read(Q query, ReadMode mode);
 
     /**
-     * The changes that a replica applies after the subscription, except those that were committed before its node
-     * started. Just after a start, a change that could be either is delivered rather than missed. See
+     * Watches the changes that the state machine {@link ApplyContext#emit emits} from now on. These are the changes
+     * that a replica applies after the subscription, except those that were committed before its node started. If a
+     * node that has just started cannot tell whether a change is that old, it delivers the change. See
      * {@link #watch(long)}.
      */
     Flux<Change<R>> watch();
 
     /**
-     * The changes of all commands from an index on, in log order, without gaps or repetitions: first the past ones that
-     * a replica still has, then the new ones. A watcher that has seen everything up to an index can continue with the
-     * next one on any replica. A slow watcher does not slow down anything else.
+     * Watches the changes of all commands starting at a log index, in log order, without gaps or repetitions: first the
+     * past ones that a replica still has, then the new ones. A watcher that has seen everything up to an index can
+     * continue with the next one on any replica. A slow watcher does not slow down anything else.
      *
-     * @param fromIndex from 1; may be in the future
+     * @param fromIndex the first index wanted, 1 or more; it may be one that the log has not reached yet
      * @return ends with {@link RaftException.Compacted}, which says how to continue, if the replica no longer has all
      *     of these changes; or with another {@link RaftException} if no replica can be reached any more
      */
     Flux<Change<R>> watch(long fromIndex);
 
     /**
-     * The changes after another one, see {@link Change#position}; otherwise like {@link #watch(long)}. A position can
-     * also lie between two changes of one command, and it belongs to one cluster. A replica notices a foreign position
-     * only if it still has the changes of that index, or if its log is shorter; for an older position it always answers
+     * Resumes a watch right after the change with the given {@link Change#position}, even between two changes of one
+     * command. In all other respects it works like {@link #watch(long)}.
+     *
+     * <p>A position belongs to one cluster. A replica detects a position of another cluster only if it still has the
+     * changes at that index, or if its log ends before that index. For an older position, it always answers
      * {@link RaftException.Compacted}.
      *
      * @return as {@link #watch(long)}; also ends with {@link RaftException.ForeignPosition} if this cluster's log has
@@ -121,12 +128,12 @@ public interface RaftClient<C, Q, R> {
     }
 
     /**
-     * The changes of one topic, see {@link Codecs#topicOf}; otherwise like {@link #watch(long)}. The member selects
-     * them, and changes of other topics do not make a watcher fall behind.
+     * Watches the changes of one {@link Codecs#topicOf topic}, starting at a log index like {@link #watch(long)}. The
+     * member filters the changes, so those of other topics do not make the watcher fall behind.
      *
      * @param topic 1 to {@link Codecs#MAX_TOPIC_LENGTH} chars, without unpaired surrogates
-     * @return as {@link #watch(long)}; also ends with {@link IllegalArgumentException} for any other topic, and with
-     *     {@link RaftException.Rejected} if {@code topicOf} fails or the member's release has no topics
+     * @return as {@link #watch(long)}; also ends with {@link IllegalArgumentException} for an invalid topic, and with
+     *     {@link RaftException.Rejected} if {@code topicOf} fails or the member's release does not support topics
      */
     default Flux<Change<R>> watch(String topic, long fromIndex) {
         if (fromIndex < 1) {
@@ -136,22 +143,26 @@ public interface RaftClient<C, Q, R> {
     }
 
     /**
-     * The changes of one topic after a change of any topic; see {@link #watch(String, long)} and
-     * {@link #watch(WatchPosition)}.
+     * Watches the changes of one topic, starting right after a position. The position may come from a change of any
+     * topic. See {@link #watch(String, long)} and {@link #watch(WatchPosition)}.
      */
     default Flux<Change<R>> watch(String topic, WatchPosition position) {
         return Flux.error(new UnsupportedOperationException("This implementation cannot watch topics"));
     }
 
     /**
-     * See {@link RaftNode#failWhenStale}. The watch of a client in another process moves to another member or ends by
-     * itself, so this default changes nothing.
+     * Makes a watch fail, instead of going quiet, when its node stops receiving changes; see
+     * {@link RaftNode#failWhenStale}. The default returns the watch unchanged, because the watch of a client in another
+     * process already moves to another member or ends by itself.
      */
     default <T> Flux<T> failWhenStale(Flux<T> watch) {
         return watch;
     }
 
-    /** The leader, as far as it is known here, now and at every change; a slow subscriber gets only the latest. */
+    /**
+     * Emits the current leader, as far as this client or node knows it, and then each change of leader. A slow
+     * subscriber gets only the latest.
+     */
     Flux<LeaderChange> leaders();
 
     /**
@@ -162,7 +173,7 @@ public interface RaftClient<C, Q, R> {
         return Flux.empty();
     }
 
-    /** The calls for operators: members, leadership, diagnosis, snapshots and backups. */
+    /** Returns the administration API, for members, leadership, diagnosis, snapshots and backups. */
     default RaftAdmin admin() {
         return new DeprecatedAdminCalls(this);
     }
@@ -170,73 +181,121 @@ public interface RaftClient<C, Q, R> {
     /** Closes the client and releases what it holds. Further calls complete together with the first one. */
     Mono<Void> close();
 
-    /** @deprecated Use {@link RaftAdmin#members()}. */
+    /**
+     * Returns the current members of the cluster.
+     *
+     * @deprecated Use {@link RaftAdmin#members()}.
+     */
     @Deprecated(since = "0.3")
     default Mono<Members> members() {
         return DeprecatedAdminCalls.target(this).members();
     }
 
-    /** @deprecated Use {@link RaftAdmin#changeMembers(Members)}. */
+    /**
+     * Changes the members of the cluster.
+     *
+     * @deprecated Use {@link RaftAdmin#changeMembers(Members)}.
+     */
     @Deprecated(since = "0.3")
     default Flux<MemberStep> members(Members wanted) {
         return DeprecatedAdminCalls.target(this).changeMembers(wanted);
     }
 
-    /** @deprecated Use {@link RaftAdmin#planChange(Members)}. */
+    /**
+     * Lists the steps that a membership change would take.
+     *
+     * @deprecated Use {@link RaftAdmin#planChange(Members)}.
+     */
     @Deprecated(since = "0.3")
     default Flux<PlannedStep> plan(Members wanted) {
         return DeprecatedAdminCalls.target(this).planChange(wanted);
     }
 
-    /** @deprecated Use {@link RaftAdmin#memberStatuses()}. */
+    /**
+     * Returns the status of every member.
+     *
+     * @deprecated Use {@link RaftAdmin#memberStatuses()}.
+     */
     @Deprecated(since = "0.3")
     default Mono<List<MemberStatus>> cluster() {
         return DeprecatedAdminCalls.target(this).memberStatuses();
     }
 
-    /** @deprecated Use {@link RaftAdmin#diagnose()}. */
+    /**
+     * Explains what is wrong with the cluster.
+     *
+     * @deprecated Use {@link RaftAdmin#diagnose()}.
+     */
     @Deprecated(since = "0.3")
     default Mono<Diagnosis> diagnose() {
         return DeprecatedAdminCalls.target(this).diagnose();
     }
 
-    /** @deprecated Use {@link RaftAdmin#commandVersions()}. */
+    /**
+     * Returns the command versions of the cluster and its members.
+     *
+     * @deprecated Use {@link RaftAdmin#commandVersions()}.
+     */
     @Deprecated(since = "0.3")
     default Mono<CommandVersions> commandVersions() {
         return DeprecatedAdminCalls.target(this).commandVersions();
     }
 
-    /** @deprecated Use {@link RaftAdmin#transferLeadership()}. */
+    /**
+     * Transfers the leadership to another voter.
+     *
+     * @deprecated Use {@link RaftAdmin#transferLeadership()}.
+     */
     @Deprecated(since = "0.3")
     default Mono<NodeId> transferLeadership() {
         return DeprecatedAdminCalls.target(this).transferLeadership();
     }
 
-    /** @deprecated Use {@link RaftAdmin#transferLeadership(NodeId)}. */
+    /**
+     * Transfers the leadership to the given voter.
+     *
+     * @deprecated Use {@link RaftAdmin#transferLeadership(NodeId)}.
+     */
     @Deprecated(since = "0.3")
     default Mono<NodeId> transferLeadership(NodeId voter) {
         return DeprecatedAdminCalls.target(this).transferLeadership(voter);
     }
 
-    /** @deprecated Use {@link RaftAdmin#takeSnapshot()}. */
+    /**
+     * Takes a snapshot on one member.
+     *
+     * @deprecated Use {@link RaftAdmin#takeSnapshot()}.
+     */
     @Deprecated(since = "0.3")
     default Mono<Long> snapshot() {
         return DeprecatedAdminCalls.target(this).takeSnapshot();
     }
 
-    /** @deprecated Use {@link RaftAdmin#takeSnapshot(NodeId)}. */
+    /**
+     * Takes a snapshot on the given member.
+     *
+     * @deprecated Use {@link RaftAdmin#takeSnapshot(NodeId)}.
+     */
     @Deprecated(since = "0.3")
     default Mono<Long> snapshot(NodeId member) {
         return DeprecatedAdminCalls.target(this).takeSnapshot(member);
     }
 
-    /** @deprecated Use {@link RaftAdmin#takeBackup()}. */
+    /**
+     * Streams a backup from one member.
+     *
+     * @deprecated Use {@link RaftAdmin#takeBackup()}.
+     */
     @Deprecated(since = "0.3")
     default Flux<ByteBuffer> backup() {
         return DeprecatedAdminCalls.target(this).takeBackup();
     }
 
-    /** @deprecated Use {@link RaftAdmin#takeBackup(NodeId)}. */
+    /**
+     * Streams a backup from the given member.
+     *
+     * @deprecated Use {@link RaftAdmin#takeBackup(NodeId)}.
+     */
     @Deprecated(since = "0.3")
     default Flux<ByteBuffer> backup(NodeId member) {
         return DeprecatedAdminCalls.target(this).takeBackup(member);

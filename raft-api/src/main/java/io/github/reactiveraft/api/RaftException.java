@@ -21,7 +21,7 @@ public abstract sealed class RaftException extends RuntimeException {
         return true;
     }
 
-    /** This node does not lead: retry on another one. */
+    /** This node is not the leader: retry on another one. */
     public static final class NotLeader extends RaftException {
         private static final long serialVersionUID = 1L;
 
@@ -61,8 +61,9 @@ public abstract sealed class RaftException extends RuntimeException {
     }
 
     /**
-     * This replica does not have the next changes of the watch: read the state, and watch from there. A replica keeps a
-     * limited amount of changes, and has none from before the snapshot that it started with or received.
+     * The changes that the watch needs next are no longer available on this replica: read the state, and watch from
+     * there. A replica keeps a limited amount of changes, and has none from before the snapshot that it started with or
+     * received.
      *
      * <p>To continue without a gap, where {@code last} is the last index that was seen completely:
      *
@@ -85,7 +86,7 @@ public abstract sealed class RaftException extends RuntimeException {
             this.availableFrom = availableFrom;
         }
 
-        /** The lowest index from which this replica could serve a watch at that moment. */
+        /** The lowest index from which this replica could serve a watch when this exception was created. */
         public long availableFrom() {
             return availableFrom;
         }
@@ -113,19 +114,19 @@ public abstract sealed class RaftException extends RuntimeException {
     }
 
     /**
-     * One side does not accept who the other is, or the caller lacks a permission: correct the certificates, token or
+     * Authentication failed on either side, or the caller lacks a permission: correct the certificates, token or
      * permissions. The call is not retried.
      */
     public static final class Denied extends Rejected {
         private static final long serialVersionUID = 1L;
 
-        /** Names are on the wire and never change. */
+        /** Why access was denied. The names of the constants are part of the wire protocol, and never change. */
         public enum Reason {
-            /** The connection is plain, and the member takes TLS only. */
+            /** The connection is in plaintext, but the member accepts only TLS. */
             TLS_REQUIRED,
-            /** The two sides found no common way to speak TLS, or the caller broke off. */
+            /** The TLS handshake failed: the two sides could not agree on its parameters, or the caller aborted it. */
             HANDSHAKE_FAILED,
-            /** The caller has shown neither a certificate nor a token. */
+            /** The caller has presented neither a certificate nor a token. */
             NO_CREDENTIALS,
             /** No trusted CA has signed the certificate for this use. */
             UNTRUSTED_CERTIFICATE,
@@ -135,7 +136,7 @@ public abstract sealed class RaftException extends RuntimeException {
             WRONG_IDENTITY,
             /** The member does not accept the token. */
             INVALID_TOKEN,
-            /** The caller is known, but may not do this. */
+            /** The caller is authenticated, but lacks the permission for this call. */
             FORBIDDEN
         }
 
@@ -146,14 +147,16 @@ public abstract sealed class RaftException extends RuntimeException {
             this.reason = reason;
         }
 
+        /** Why access was denied. */
         public Reason reason() {
             return reason;
         }
     }
 
     /**
-     * The command's version is not in force yet, see {@link StateMachine#commandVersion}: send it again when all
-     * members are upgraded, or do without it. The message names those that are not.
+     * The command needs a {@link StateMachine#commandVersion command version} that the cluster has not switched to yet.
+     * Send it again when all members are upgraded, or do without it. The message names the members that are not
+     * upgraded.
      */
     public static final class NewerVersion extends Rejected {
         private static final long serialVersionUID = 1L;
@@ -165,7 +168,7 @@ public abstract sealed class RaftException extends RuntimeException {
 
     /**
      * The command was sent, but its outcome is not known: it may have been executed, or be executed later. Submit it
-     * anew only if it may be executed twice, or check the state first.
+     * again only if executing it twice is harmless, or check the state first.
      */
     public static final class OutcomeUnknown extends RaftException {
         private static final long serialVersionUID = 1L;
@@ -198,9 +201,10 @@ public abstract sealed class RaftException extends RuntimeException {
     }
 
     /**
-     * The session of this command has ended, because it was idle for too long of the log's time or there were too many
-     * sessions: open another one. Nodes and clients of this library do so themselves. This attempt did not execute the
-     * command; an application that numbers its commands itself must check whether an earlier attempt did.
+     * The session of this command has ended, because it was idle for longer than {@link SessionPolicy#timeout} or there
+     * were too many sessions: open another one. Nodes and clients of this library do so themselves. This attempt did
+     * not execute the command; an application that numbers its commands itself must check whether an earlier attempt
+     * did.
      */
     public static final class SessionExpired extends RaftException {
         private static final long serialVersionUID = 1L;

@@ -9,7 +9,8 @@ package io.github.reactiveraft.api;
  * @param batchEntryCount the most entries in one append request or one proposal batch, 1 to 65,536, default 4,096
  * @param batchBytes the most bytes in one append request (a single entry may exceed it) and in one chunk of a snapshot,
  *     1,024 to 16 MiB, default 256 KiB; raise it for large commands on fast networks
- * @param windowCount the most append requests in flight to one peer, 1 to 64, default 8; raise it on long links
+ * @param windowCount the most append requests in flight to one peer, 1 to 64, default 8; raise it on links with high
+ *     latency
  * @param windowBytes the most bytes in flight to one peer (a single request may exceed it), at least batchBytes, at
  *     most 256 MiB, default 4 MiB
  * @param pendingCount the most commands and reads waiting on one node, 1 to 1,000,000, default 16,384; one node or
@@ -19,8 +20,8 @@ package io.github.reactiveraft.api;
  * @param tailBytes how many bytes of the newest entries stay in memory at most, until they are replicated and applied,
  *     64 KiB to 1 GiB, default 16 MiB
  * @param watchBytes how many bytes of the newest changes a node keeps for all its watchers together, 0 to 1 GiB,
- *     default 16 MiB. Each change counts as its encoding plus 64 bytes, and a topic as its length plus 128; those of
- *     the newest command are always kept. A watcher that falls further behind, or comes back later, has to read the
+ *     default 16 MiB. Each change counts as its encoding plus 64 bytes, and a topic as its length plus 128; the changes
+ *     of the newest command are always kept. A watcher that falls further behind, or comes back later, has to read the
  *     state
  */
 public record RaftLimits(
@@ -57,7 +58,7 @@ public record RaftLimits(
         check("watchBytes", watchBytes, 0, 1024 * MIB);
     }
 
-    /** The defaults named above. */
+    /** Returns the default limits, which the description of {@link RaftLimits} lists. */
     public static RaftLimits defaults() {
         return new RaftLimits(16 * MIB, 4_096, 256 * KIB, 8, 4 * MIB, 16_384, 32 * MIB, 16 * MIB, 16 * MIB);
     }

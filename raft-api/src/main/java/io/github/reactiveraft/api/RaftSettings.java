@@ -19,25 +19,26 @@ import org.jspecify.annotations.Nullable;
  * @param cluster the cluster's name, 1 to 64 characters as in {@link NodeId}; messages from another cluster are refused
  * @param group the consensus group within the cluster, same characters, default {@code main}
  * @param node this node, one of the members
- * @param members all voting members, 1 to 31, the same on every node; written to disk at the first start. Empty if the
- *     node joins a cluster
+ * @param members the initial voting members, 1 to 31, the same on every node; written to disk at the first start. Empty
+ *     if the node joins a cluster
  * @param timing elections and heartbeats
  * @param limits limits of queues and buffers
  * @param snapshots when a snapshot replaces the older part of the log
  * @param sessions how commands are kept from being executed twice
  * @param forwarding whether a follower forwards commands and reads to the leader (default) or answers
  *     {@link RaftException.NotLeader}; turn it off if clients find the leader themselves
- * @param digestEntryCount replicas compare {@link StateMachine#digest} each time after this many entries, and also
- *     within a minute of each command. One that differs from the majority stops; 0 for never, or 1 to 1,000,000,000,
- *     default 10,000. It should be the same on every node, because only digests of the same index are compared
+ * @param digestEntryCount the number of entries between two comparisons of the replicas' {@link StateMachine#digest}, 1
+ *     to 1,000,000,000, default 10,000; 0 turns comparisons off. Replicas also compare within a minute of each command,
+ *     and one that differs from the majority stops. The value should be the same on every node, because only digests of
+ *     the same index are compared
  * @param isJoining whether the node, at its first start, waits until a running cluster adds it, see
  *     {@link RaftAdmin#changeMembers}
- * @param readmitsEmptyMembers whether a member that comes back without its data is replaced as itself, see
+ * @param readmitsEmptyMembers whether a member that comes back without its data is re-added automatically, see
  *     {@link Spec#readmitEmptyMembers}
- * @param backgroundBytesPerSecond how fast snapshots are written and sent, and members catch up, while commands come
- *     in; twice the commands' own bytes are added. For a member that catches up, each entry counts 3 KiB more. From 8
- *     MiB, default 32 MiB, {@link Long#MAX_VALUE} for no limit. Raise it if that work takes too long, lower it if it
- *     delays commands
+ * @param backgroundBytesPerSecond the rate limit for writing and sending snapshots and for members that catch up. It
+ *     applies while commands come in, and is raised by twice the byte rate of those commands. Each entry for a member
+ *     that catches up counts as its size plus 3 KiB. At least 8 MiB, default 32 MiB, {@link Long#MAX_VALUE} for no
+ *     limit. Raise it if that work takes too long, lower it if it delays commands
  */
 public record RaftSettings(
         String cluster,
@@ -93,7 +94,7 @@ public record RaftSettings(
         }
     }
 
-    /** With the default for {@link #backgroundBytesPerSecond}. */
+    /** Creates settings with the default {@link #backgroundBytesPerSecond}. */
     public RaftSettings(
             String cluster,
             String group,
@@ -123,7 +124,10 @@ public record RaftSettings(
                 USUAL_BACKGROUND_BYTES);
     }
 
-    /** Settings of an initial member. */
+    /**
+     * Creates the settings of an initial member, with the defaults for {@link #readmitsEmptyMembers} and
+     * {@link #backgroundBytesPerSecond}.
+     */
     public RaftSettings(
             String cluster,
             String group,
@@ -150,7 +154,9 @@ public record RaftSettings(
                 false);
     }
 
-    /** Builds settings; see the example above. */
+    /**
+     * Builds settings with a lambda, such as {@code s -> s.cluster("counter").node("n1").members("n1", "n2", "n3")}.
+     */
     public static RaftSettings of(Consumer<Spec> spec) {
         Spec described = new Spec();
         spec.accept(described);
@@ -194,7 +200,7 @@ public record RaftSettings(
             return this;
         }
 
-        /** Adds members. */
+        /** Adds initial members: the voters that bootstrap the cluster. Give each of them the same list. */
         public Spec members(String... names) {
             for (String name : names) {
                 members.add(NodeId.of(name));
@@ -204,8 +210,8 @@ public record RaftSettings(
 
         /**
          * Makes the node join a running cluster instead of bootstrapping one: it waits until somebody adds it with
-         * {@link RaftAdmin#changeMembers}. Set no members then. An initial member may be set to join once it has run:
-         * then it bootstraps nothing if it loses its data.
+         * {@link RaftAdmin#changeMembers}. Do not set {@link #members} as well. You can also set this on an initial
+         * member after its first run, so that it does not bootstrap a new cluster if it loses its data.
          */
         public Spec joining() {
             this.isJoining = true;
@@ -213,9 +219,9 @@ public record RaftSettings(
         }
 
         /**
-         * Takes a member in again that comes back without its data, as a new one under the old name: it loses its vote,
-         * gets the log, and votes again. Set it on all members. Without it, such a member stays out until somebody
-         * brings its data back or replaces it.
+         * Automatically re-adds a member that comes back without its data. It is treated as a new member with the old
+         * name: it loses its vote, receives the log, and then becomes a voter again. Set this on all members. Without
+         * it, such a member stays excluded until an operator brings its data back or replaces it.
          */
         public Spec readmitEmptyMembers() {
             this.readmitsEmptyMembers = true;
@@ -267,7 +273,10 @@ public record RaftSettings(
             return this;
         }
 
-        /** Sets {@link RaftSettings#backgroundBytesPerSecond}. */
+        /**
+         * Sets the rate limit for snapshots and for members that catch up; see
+         * {@link RaftSettings#backgroundBytesPerSecond}.
+         */
         public Spec backgroundBytesPerSecond(long bytes) {
             this.backgroundBytesPerSecond = bytes;
             return this;

@@ -13,9 +13,9 @@ import java.util.Optional;
  * @param commitIndex the highest index known to be committed
  * @param lastApplied the highest index applied to the state machine
  * @param storage whether it can write to its disk
- * @param problem why the node does not serve, or is not counted by the others; empty if all is well.
+ * @param problem why the node does not serve, or is not counted towards the quorum; empty if all is well.
  *     {@link RaftException.Closed} if it was closed, {@link RaftException.Fatal} if it had to stop,
- *     {@link RaftException.Unavailable} if it still runs. The message is for people
+ *     {@link RaftException.Unavailable} if it still runs. The message is human-readable
  */
 public record RaftStatus(
         NodeId node,

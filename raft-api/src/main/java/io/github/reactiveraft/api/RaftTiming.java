@@ -3,14 +3,15 @@ package io.github.reactiveraft.api;
 import java.time.Duration;
 
 /**
- * The durations that control elections. The heartbeat should be much shorter than the election timeout, and that much
- * shorter than the mean time between failures (§5.6).
+ * The durations that control elections. The heartbeat should be much shorter than the election timeout, which should be
+ * much shorter than the mean time between failures (§5.6).
  *
  * @param heartbeat the longest time a leader sends a peer no message, 5 ms to 10 s, default 100 ms
  * @param electionTimeoutMin the shortest time without a leader's message after which a follower starts an election;
  *     until then it also refuses to vote for others; at least 2 heartbeats, default 500 ms
- * @param electionTimeoutMax the longest such time; each one is drawn between the two, early if the leader was always
- *     punctual; more than the minimum and at most 10 times it, default 1000 ms
+ * @param electionTimeoutMax the upper bound of the election timeout. Each timeout is chosen at random between the two
+ *     bounds, nearer to the minimum if the leader's messages have always been on time. More than the minimum and at
+ *     most 10 times it, default 1000 ms
  * @param diskStall how long a write may make no progress before a leader gives up leadership, and a follower no longer
  *     starts an election; at least electionTimeoutMax and at most 1 hour, default 3 s, or electionTimeoutMax if that is
  *     longer; raise it for disks that sometimes pause longer, as some network disks do
@@ -48,7 +49,7 @@ public record RaftTiming(
                         + ", and at most 1 hour, but is " + diskStall);
     }
 
-    /** With the default for {@link #diskStall}. */
+    /** Creates a timing with the default {@link #diskStall}. */
     public RaftTiming(Duration heartbeat, Duration electionTimeoutMin, Duration electionTimeoutMax) {
         this(
                 heartbeat,
@@ -62,7 +63,10 @@ public record RaftTiming(
         return new RaftTiming(heartbeat, electionTimeoutMin, electionTimeoutMax, stall);
     }
 
-    /** 100 ms, 500 ms, 1 s and 3 s: safe on a local network, even if machines pause now and then. */
+    /**
+     * Returns the defaults: a heartbeat of 100 ms, an election timeout of 500 ms to 1 s, and a {@link #diskStall} of 3
+     * s. They are safe on a local network, even if machines pause now and then.
+     */
     public static RaftTiming defaults() {
         return new RaftTiming(Duration.ofMillis(100), Duration.ofMillis(500), Duration.ofSeconds(1));
     }

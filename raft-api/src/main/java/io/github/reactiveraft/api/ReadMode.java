@@ -2,7 +2,7 @@ package io.github.reactiveraft.api;
 
 import java.util.Objects;
 
-/** How fresh the state must be that answers a read. */
+/** The consistency level of a read: how up to date its answer must be. */
 public sealed interface ReadMode {
 
     /**
@@ -12,24 +12,25 @@ public sealed interface ReadMode {
     ReadMode LINEARIZABLE = new Linearizable();
 
     /**
-     * The state of the asked replica, which may be old: a replica that is cut off does not change. But it is never
-     * older than a state that was read with this token before: a replica that is behind first catches up. If it does
-     * not within the timeout of the node or client, the read fails with {@link RaftException.Unavailable}.
+     * Returns a mode that reads from one replica without asking the leader. The answer may be stale, for example if the
+     * replica is cut off from the cluster. But it is never older than a state that was read with the same token before:
+     * a replica that is behind first catches up. If that takes longer than the timeout of the node or client, the read
+     * fails with {@link RaftException.Unavailable}.
      *
-     * <p>The answer sets the token to the index of the state that was read: {@link RaftNode#watch(long)} from the next
-     * index misses and repeats nothing. That does not hold if others read with the same token at the same time.
+     * <p>The read sets the token to the index of the state that was read. A {@link RaftNode#watch(long)} from the next
+     * index therefore misses and repeats nothing, unless other reads use the same token at the same time.
      */
     static ReadMode local(ReadToken token) {
         return new Local(token);
     }
 
-    /** See {@link #LINEARIZABLE}. */
+    /** The type of {@link #LINEARIZABLE}. */
     record Linearizable() implements ReadMode {}
 
     /**
-     * See {@link #local}.
+     * The mode of a local read, as returned by {@link #local}.
      *
-     * @param token how far the reader has read
+     * @param token remembers the newest state that the reader has seen
      */
     record Local(ReadToken token) implements ReadMode {
 

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Remembers the newest state that a reader has seen, as a log index, for {@link ReadMode#local}. Reads with one token
  * never see an older state later, not even on another replica or after a restart. A token belongs to the group that is
- * first read with it, because each has its own indexes. For any thread.
+ * first read with it, because each group has its own indexes. It is thread-safe.
  */
 public final class ReadToken {
 
@@ -46,7 +46,8 @@ public final class ReadToken {
     }
 
     /**
-     * For nodes and clients, before they read with this token.
+     * Ties this token to a group when it is first used. Nodes and clients call this before they read with the token;
+     * applications do not need to.
      *
      * @throws RaftException.Rejected if it belongs to another group
      */

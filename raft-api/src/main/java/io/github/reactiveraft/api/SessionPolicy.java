@@ -7,12 +7,12 @@ import java.time.Duration;
  * numbers its commands, and sends a command again if the answer is lost; replicas then recognise the number.
  *
  * @param isExactlyOnce whether to use sessions; without them, a command whose answer was lost is not sent again
- * @param timeout a session without a command ends after this much of the log's time, and its stored results are
- *     deleted; 1 second to 365 days, default 1 hour. The leader's value counts. Raise it for clients that are cut off
+ * @param timeout how long a session may go without a command, in log time, before it ends and its stored results are
+ *     deleted; 1 second to 365 days, default 1 hour. The leader's value applies. Raise it for clients that are cut off
  *     for longer
- * @param patience how long a command or read is tried, 0 to 1 hour, default 10 seconds. Without a leader, as after a
- *     start, it waits for one, and then fails with {@link RaftException.Unavailable}. If the answer to a command is
- *     lost, the node asks for it again in the time that is left, and then fails with
+ * @param patience the request timeout: how long a command or read is tried, 0 to 1 hour, default 10 seconds. Without a
+ *     leader, as after a start, it waits for one, and then fails with {@link RaftException.Unavailable}. If the answer
+ *     to a command is lost, the node asks for it again in the time that is left, and then fails with
  *     {@link RaftException.OutcomeUnknown}
  */
 public record SessionPolicy(boolean isExactlyOnce, Duration timeout, Duration patience) {
@@ -29,14 +29,16 @@ public record SessionPolicy(boolean isExactlyOnce, Duration timeout, Duration pa
         check("patience", patience, Duration.ZERO, Duration.ofHours(1));
     }
 
-    /** The defaults named above. */
+    /**
+     * Returns the default policy, which uses sessions with a timeout of 1 hour, and a request timeout of 10 seconds.
+     */
     public static SessionPolicy defaults() {
         return DEFAULTS;
     }
 
     /**
-     * No sessions: a command whose answer is lost fails with {@link RaftException.OutcomeUnknown} at once, and may be
-     * executed twice if it is submitted again. Only for commands where that does no harm.
+     * Returns a policy without sessions: a command whose answer is lost fails with {@link RaftException.OutcomeUnknown}
+     * at once, and may be executed twice if it is submitted again. Use it only for commands where that does no harm.
      */
     public static SessionPolicy unsafeNone() {
         return new SessionPolicy(false, DEFAULTS.timeout, DEFAULTS.patience);
@@ -52,7 +54,11 @@ public record SessionPolicy(boolean isExactlyOnce, Duration timeout, Duration pa
         return new SessionPolicy(isExactlyOnce, timeout, requestTimeout);
     }
 
-    /** @deprecated Use {@link #withRequestTimeout}. */
+    /**
+     * Returns a copy with another request timeout.
+     *
+     * @deprecated Use {@link #withRequestTimeout}.
+     */
     @Deprecated(since = "0.3")
     @SuppressWarnings("InlineMeSuggester")
     public SessionPolicy withPatience(Duration requestTimeout) {

@@ -11,9 +11,25 @@ import reactor.core.publisher.Mono;
  * The application's state, and the code that changes and reads it. Every replica applies the same commands in the same
  * order, so all replicas have the same state, provided that {@link #apply} is deterministic.
  *
- * <p>Each node needs its own instance. All methods are called one at a time on the node's loop: they must not block,
- * and the state needs no locks. Only the streams of {@link #snapshot} and {@link #restore} run on another thread. A
- * state machine that has to wait, as for a database, implements {@link BlockingStateMachine} or
+ * <p>To get started, implement only these seven methods:
+ *
+ * <ul>
+ *   <li>{@link #apply} executes a command, which changes the state.
+ *   <li>{@link #query} reads the state.
+ *   <li>{@link #snapshot} and {@link #restore} save and load the whole state. For a small state, use {@link Chunks}.
+ *   <li>{@link #commandCodec}, {@link #queryCodec} and {@link #resultCodec} say how values are serialized; see
+ *       {@link Codec}.
+ * </ul>
+ *
+ * <p>All other methods are optional. Later, you may want {@link #digest} to detect replicas that differ,
+ * {@link #validate} to refuse invalid commands, {@link #nextWakeup} for timers, {@link #topicOf} to filter watches, and
+ * {@link #commandVersion} with {@link #commandVersionOf} for rolling upgrades. The rest are mainly for frameworks such
+ * as {@code raft-tables}.
+ *
+ * <p>Each node needs its own instance. The node calls the methods one at a time on its event loop, so they must not
+ * block, and the state needs no locks. There are two exceptions: the streams of {@link #snapshot} and {@link #restore}
+ * run on another thread, and {@link #validate} and the methods of {@link Codecs} can be called on any thread. If your
+ * state machine has to block, for example on a database, implement {@link BlockingStateMachine} or
  * {@link FileStateMachine}.
  *
  * @param <C> commands, which change the state
@@ -24,7 +40,7 @@ public interface StateMachine<C, Q, R> extends Codecs<C, Q, R> {
 
     /**
      * Applies a committed command. The outcome must depend only on the state, the command and the context: use no
-     * clock, no other random numbers and no iteration over hash-ordered collections.
+     * clock, no random numbers except {@link ApplyContext#random}, and no iteration over hash-ordered collections.
      *
      * <p>The result must not change afterwards: it is kept for as long as its client may ask for it again, and encoded
      * on another thread when a snapshot is written.
@@ -68,8 +84,8 @@ public interface StateMachine<C, Q, R> extends Codecs<C, Q, R> {
      * calculation, turn digests off during the upgrade. The method must be fast and change nothing: for a large state,
      * update the number with each command. An exception skips this comparison and does no harm to the node.
      *
-     * <p>The node adds the result and the changes of the command at that index. So some differences are found even
-     * without this method, but not those in the output of other commands.
+     * <p>The comparison also covers the result and the changes of the one command at the compared index. So it finds
+     * some differences even if you do not override this method, but not those in the output of other commands.
      *
      * @return the number; 0, the default, says nothing about the state
      */
@@ -78,33 +94,38 @@ public interface StateMachine<C, Q, R> extends Codecs<C, Q, R> {
     }
 
     /**
-     * The newest command version that this state machine understands, from 1; asked once, at the start. Raise it with
-     * each new command and each change to what a command does. When all members understand a version, an entry of the
-     * log puts it in force, see {@link ApplyContext#commandVersion}. From there on, a member with a lower version
-     * stops.
+     * Returns the newest command version that this state machine understands, 1 or more. Command versions make rolling
+     * upgrades safe: raise the number whenever you add a command or change what one does. The node calls this once,
+     * when it starts.
+     *
+     * <p>When all members understand a version, the cluster switches to it with a log entry. The version is then <em>in
+     * force</em>, and {@link ApplyContext#commandVersion} returns it. A member with a lower version stops when it
+     * reaches that entry.
      */
     default int commandVersion() {
         return 1;
     }
 
     /**
-     * The newest command version that this member lets the cluster switch to while the node is held at a feature level;
-     * asked once, at the start. It is for a state machine that is released together with this library, so that one
-     * setting keeps a rollback possible. The member still applies every version up to {@link #commandVersion}.
+     * Returns the newest command version that this member lets the cluster switch to while the setting
+     * {@code max-feature-level} holds the node at the given level. Override it only for a state machine that is
+     * released together with this library, so that this one setting keeps a rollback of both possible. The member still
+     * applies every version up to {@link #commandVersion}. The node calls this once, when it starts.
      */
     default int commandVersionAt(int featureLevel) {
         return commandVersion();
     }
 
     /**
-     * The next moment at which something in the state is due, such as the end of a lease. The leader submits the
-     * command then, so that the log's time moves though no client writes. A new leader also submits it once right away.
-     * So the command may come early, late or twice: it must compare with {@link ApplyContext#timestamp}.
+     * Schedules a timer: returns the next time at which something in the state is due, such as the end of a lease, and
+     * a command that handles it. The leader submits the command at that time, so that the log time advances even if no
+     * client writes. A new leader also submits it once right away. So the command may come early, late or twice:
+     * {@link #apply} must decide what is due from {@link ApplyContext#timestamp}.
      *
-     * <p>The leader asks after it has applied commands. The method must be fast, depend only on the state, and change
-     * nothing. An exception stops the node.
+     * <p>The leader calls this method after it has applied commands. The method must be fast, depend only on the state,
+     * and change nothing. An exception stops the node.
      *
-     * @return empty, the default, if nothing waits; an idle cluster then writes nothing
+     * @return empty, the default, if nothing is scheduled; an idle cluster then writes nothing
      */
     default Optional<Wakeup<C>> nextWakeup() {
         return Optional.empty();
@@ -113,29 +134,32 @@ public interface StateMachine<C, Q, R> extends Codecs<C, Q, R> {
     /**
      * Checks a client's command on the leader, before it is written to the log. Throw to refuse it: a
      * {@link RaftException.Unavailable} makes the client try again, and anything else reaches it as
-     * {@link RaftException.Rejected}. The check is not replayed, so it need not be deterministic.
+     * {@link RaftException.Rejected}. A new leader that is still applying its log answers {@code Unavailable} in either
+     * case. The check is not replayed, so it need not be deterministic.
      *
      * <p>Unlike the other methods, it is called on any thread and at any time, so it may read only volatile fields of
-     * the state. It must not block. It is not called for {@link #nextWakeup} and {@link #upgradeCommand}.
+     * the state. It must not block. It is not called for the commands of {@link #nextWakeup} and
+     * {@link #upgradeCommand}.
      */
     default void validate(C command) {}
 
     /**
-     * A command that the leader submits as soon as every member returns one with the same encoding. It lets a state
-     * machine switch to the data or the rules of a new release only when all members run that release. The command may
-     * come twice, and the method must return empty once it has been applied.
+     * Returns a command that the leader submits as soon as every member returns one with the same encoding. It lets a
+     * state machine switch to the data or the rules of a new release only when all members run that release. The
+     * command may be applied twice, and the method must return empty once it has been applied.
      *
-     * <p>Every member asks after it has applied commands. The method must be fast and change nothing. An exception
-     * stops the node.
+     * <p>Every member calls this method after it has applied commands. The method must be fast and change nothing. An
+     * exception stops the node.
      */
     default Optional<C> upgradeCommand() {
         return Optional.empty();
     }
 
     /**
-     * Lets only the leader run the commands, so that the log holds their writes; asked at the start. <b>A wrapper
-     * around the state machine of a service must pass on this method,</b> {@link #commandVersion} and
-     * {@link #commandVersionAt}. Otherwise every replica runs the handlers, and they must be deterministic.
+     * Returns a {@link LeaderExecution} if only the leader is to run commands, so that the log holds their writes. The
+     * node calls this when it starts. <b>A wrapper around the state machine of a service must pass on this method,</b>
+     * {@link #commandVersion} and {@link #commandVersionAt}. Otherwise every replica runs the handlers, and they must
+     * be deterministic.
      *
      * @return empty, the default, if every replica applies the commands themselves
      */
@@ -145,15 +169,16 @@ public interface StateMachine<C, Q, R> extends Codecs<C, Q, R> {
 
     /**
      * Receives the memory budget of the node's process, once, before any state is restored. Services and the recipes
-     * keep to it, so a wrapper around them should pass it on. A state machine of your own may ignore it.
+     * stay within this budget, so a wrapper around them should pass it on. A state machine of your own may ignore it.
      */
     default void drawOn(HeapBudget budget) {
         leaderExecution().ifPresent(execution -> execution.drawOn(budget));
     }
 
     /**
-     * Numbers that {@code raft ui} shows beside the group, by their names. {@code used} and {@code quota} are shown as
-     * a quota in bytes. It is called like {@link #query}, and must be quick.
+     * Returns named statistics that the status page of {@code raft ui} shows for this group. The values named
+     * {@code used} and {@code quota} are shown as the usage of a quota, in bytes. This method follows the threading
+     * rules of {@link #query}, and must be quick.
      */
     default Map<String, Long> figures() {
         return Map.of();

@@ -16,12 +16,12 @@ public enum StorageHealth {
     /** A write has made no progress for {@link RaftTiming#diskStall}: check the device. */
     STALLED,
     /**
-     * The disk takes writes, but the log has lost entries by damage that this node may have acknowledged. Until the
-     * others have sent them again, it does not start an election, and votes only for nodes that have them: check the
-     * device.
+     * The disk is writable, but damage has destroyed log entries that this node may have acknowledged: check the
+     * device. Until other members have sent those entries again, the node does not start an election, and votes only
+     * for nodes that have them.
      */
     DAMAGED,
-    /** For another member: members do not exchange this. */
+    /** The status is that of another member, and members do not include the health of their storage in it. */
     UNKNOWN;
 
     /** Whether writes make progress. */

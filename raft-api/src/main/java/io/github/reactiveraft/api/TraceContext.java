@@ -11,18 +11,22 @@ import java.util.regex.Pattern;
  * this class as the key: it travels with the command to the leader, see {@link NodeMetrics.Listener#proposed}. It is
  * not written to the log.
  *
- * @param headers by name
+ * @param headers the values of the headers, by name
  */
 public record TraceContext(Map<String, String> headers) {
 
-    /** The most characters of the text; the W3C asks for 8 KiB of baggage. */
+    /**
+     * The maximum length of all headers together, as {@link #toString} writes them. It leaves room for the 8 KiB of
+     * baggage that the W3C asks for.
+     */
     public static final int MAX_LENGTH = 12 * 1024;
 
     private static final Pattern NAME = Pattern.compile("[!-9;-~]+");
     private static final Pattern VALUE = Pattern.compile("[ -~]*");
 
     /**
-     * Copies the headers. A trace never fails a command: it loses those that are not printable ASCII, or do not fit.
+     * Copies the headers. Those that are not printable ASCII or do not fit into {@link #MAX_LENGTH} are dropped, so
+     * that tracing never makes a command fail.
      */
     public TraceContext {
         SortedMap<String, String> kept = new TreeMap<>();
@@ -41,7 +45,7 @@ public record TraceContext(Map<String, String> headers) {
         headers = Collections.unmodifiableSortedMap(kept);
     }
 
-    /** Reads the text of {@link #toString}; passes over other lines. */
+    /** Parses the text of {@link #toString}, and ignores lines that are not headers. */
     public static TraceContext parse(String text) {
         Map<String, String> headers = new TreeMap<>();
         text.lines()
@@ -51,7 +55,7 @@ public record TraceContext(Map<String, String> headers) {
         return new TraceContext(headers);
     }
 
-    /** As on the wire: a line {@code name:value} for each header. */
+    /** Returns the wire format: a line {@code name:value} for each header. */
     @Override
     public String toString() {
         StringBuilder text = new StringBuilder();

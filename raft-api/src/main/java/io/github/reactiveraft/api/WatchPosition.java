@@ -32,12 +32,12 @@ public record WatchPosition(long index, int count, int total, long term, long ti
         }
     }
 
-    /** Before all changes of the command at an index, in no particular log. */
+    /** Returns the position before all changes of the command at an index. It is not tied to a cluster. */
     public static WatchPosition before(long index) {
         return new WatchPosition(index, 0, 0, 0, 0);
     }
 
-    /** After all changes of the command at an index, in no particular log. */
+    /** Returns the position after all changes of the command at an index. It is not tied to a cluster. */
     public static WatchPosition behind(long index) {
         return new WatchPosition(index, 1, 1, 0, 0);
     }
@@ -64,12 +64,14 @@ public record WatchPosition(long index, int count, int total, long term, long ti
         throw new IllegalArgumentException("Not a position in a log: '" + text + "'");
     }
 
-    /** Whether this is certainly after the last change of the command. */
+    /** Whether this position is known to be after the last change of its command. */
     public boolean isWhole() {
         return total > 0 && count == total;
     }
 
-    /** Whether it identifies its log. */
+    /**
+     * Whether this position has the term of its log entry, which lets a replica detect a position of another cluster.
+     */
     public boolean isOfKnownLog() {
         return term > 0;
     }
@@ -79,7 +81,10 @@ public record WatchPosition(long index, int count, int total, long term, long ti
         return isWhole() && index < Long.MAX_VALUE ? index + 1 : index;
     }
 
-    /** The changes after this position, from a source that can only start at an index. */
+    /**
+     * Resumes a watch after this position, given a function that can only start a watch at an index. Changes at that
+     * index that come before this position are skipped.
+     */
     public <T> Flux<T> resume(LongFunction<Flux<T>> watchFrom) {
         Flux<T> changes = watchFrom.apply(nextIndex());
         return isWhole() ? changes : changes.skip(count);

@@ -44,7 +44,7 @@ public final class GroupId {
                 .orElseThrow(() -> new IllegalArgumentException("'" + text + "' is not the id of a group"));
     }
 
-    /** Like {@link #parse}, but empty if the text is malformed. */
+    /** Parses the text of {@link #toString}, or returns empty if it is malformed. */
     public static Optional<GroupId> tryParse(String text) {
         return Optional.of(TEXT.matcher(text)).filter(Matcher::matches).map(GroupId::new);
     }

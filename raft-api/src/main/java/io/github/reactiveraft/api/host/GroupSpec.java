@@ -23,13 +23,13 @@ import org.jspecify.annotations.Nullable;
  * <p>Learners, preferred leaders and {@link #withReplicasUpTo} need feature level 2 on all hosts.
  */
 public final class GroupSpec {
-    /** The most shards of one name. */
+    /** The maximum number of shards in one spec. */
     public static final int MAX_SHARDS = 1_024;
 
-    /** The most voting replicas of one group. */
+    /** The maximum number of voting replicas of one group. */
     public static final int MAX_REPLICAS = 9;
 
-    /** The most learners of one group. */
+    /** The maximum number of learners of one group. */
     public static final int MAX_LEARNERS = 64;
 
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_-]{0,47}");
@@ -84,10 +84,10 @@ public final class GroupSpec {
     }
 
     /**
-     * One group with three replicas, on any hosts.
+     * Describes one group with three replicas, which may be placed on any hosts.
      *
-     * @param kind the name under which hosts know its state machine
-     * @throws IllegalArgumentException see {@link #requireName}
+     * @param kind the name under which the group's state machine is registered on the hosts
+     * @throws IllegalArgumentException if the name or the kind is invalid; see {@link #requireName}
      */
     public static GroupSpec of(String name, String kind) {
         return new GroupSpec(name, kind, 1, new Layout(DEFAULT_REPLICAS, false, named(), named(), named()), null);
@@ -107,42 +107,47 @@ public final class GroupSpec {
         return name;
     }
 
-    /** So many groups instead of one; see {@link #groupNames}. The number cannot be changed later. */
+    /**
+     * Returns a copy with the given number of shards, each of which is a group; see {@link #groupNames}. The number
+     * cannot be changed later.
+     */
     public GroupSpec withShards(int count) {
         return new GroupSpec(name, kind, count, layout, importHost);
     }
 
-    /** So many replicas, on any hosts. */
+    /** Returns a copy with the given number of voting replicas, which may be placed on any hosts. */
     public GroupSpec withReplicas(int count) {
         return with(new Layout(count, false, named(), learners(), preferredLeaders()));
     }
 
     /**
-     * So many replicas on any hosts, or one on each host while the cluster has fewer. The group gets more as hosts
-     * arrive. With this, {@link HostAdmin#createGroup} also raises the number of a group that exists with fewer, unless
-     * that is pinned. Below feature level 2, a group is created with as many as there are hosts, and grows only after a
-     * later call.
+     * Returns a copy with up to the given number of voting replicas, on any hosts. While the cluster has fewer hosts
+     * than that, the group has one replica on each, and gets more as hosts are added.
+     *
+     * <p>With such a spec, {@link HostAdmin#createGroup} also adds replicas to an existing group that has fewer, unless
+     * that group is {@link #withHosts pinned}. Below feature level 2, a group does not grow by itself: it is created
+     * with one replica for each host, up to this number, and grows only after another call of {@code createGroup}.
      */
     public GroupSpec withReplicasUpTo(int count) {
         return with(new Layout(count, true, named(), learners(), preferredLeaders()));
     }
 
-    /** One replica on each of these hosts. Balancing does not move them. */
+    /** Returns a copy that pins the voting replicas to the given hosts, one on each. Balancing does not move them. */
     public GroupSpec withHosts(String... names) {
         return with(new Layout(names.length, false, named(names), learners(), preferredLeaders()));
     }
 
     /**
-     * Just these hosts keep a further replica that does not vote, for local reads and watches. They get no voter of
-     * this group.
+     * Returns a copy with a learner on each of the given hosts, and on no others. A learner is an additional replica
+     * that serves local reads and watches, but does not vote. These hosts get no voting replica of the group.
      */
     public GroupSpec withLearners(String... names) {
         return with(new Layout(replicas(), isUpTo(), hosts(), named(names), preferredLeaders()));
     }
 
     /**
-     * Each of these hosts has one of the voting replicas, and one of them leads if it is up to date. Any voter leads if
-     * none is named.
+     * Returns a copy with the given hosts as preferred leaders. Each of them gets a voting replica, and one of them
+     * leads if it is up to date. Pass no names to let any voter lead.
      */
     public GroupSpec ledBy(String... names) {
         return with(new Layout(replicas(), isUpTo(), hosts(), learners(), named(names)));
@@ -161,8 +166,8 @@ public final class GroupSpec {
     }
 
     /**
-     * Each group begins with the backup that was restored into {@code import/GROUP} in this host's directory; empty if
-     * it is null.
+     * Returns a copy whose groups start from backups. Each group's backup must have been restored into
+     * {@code import/GROUP} in the directory of the given host. If the host is null, the groups start empty.
      */
     public GroupSpec withImportFrom(@Nullable NodeId host) {
         return new GroupSpec(name, kind, shards, layout, host);
@@ -173,12 +178,12 @@ public final class GroupSpec {
         return name;
     }
 
-    /** The name under which hosts know the state machine. */
+    /** The name under which the state machine is registered on the hosts. */
     public String kind() {
         return kind;
     }
 
-    /** The number of groups. */
+    /** The number of shards; 1 for a single group. */
     public int shards() {
         return shards;
     }
@@ -188,7 +193,10 @@ public final class GroupSpec {
         return layout.replicas();
     }
 
-    /** Whether fewer than {@link #replicas} are enough while there are no more hosts. */
+    /**
+     * Whether the group may have fewer than {@link #replicas} while there are too few hosts; see
+     * {@link #withReplicasUpTo}.
+     */
     public boolean isUpTo() {
         return layout.isUpTo();
     }
@@ -203,19 +211,20 @@ public final class GroupSpec {
         return layout.learners();
     }
 
-    /** The hosts that shall lead; empty if that does not matter. */
+    /** The hosts that are preferred as the leader; empty if any voter may lead. */
     public SortedSet<NodeId> preferredLeaders() {
         return layout.preferred();
     }
 
-    /** The host that has the first state; empty if the groups begin empty. */
+    /** The host with the backups that the groups start from; empty if they start empty. See {@link #withImportFrom}. */
     public Optional<NodeId> importHost() {
         return Optional.ofNullable(importHost);
     }
 
     /**
-     * The name itself for one group; for shards, {@code orders.0of4} to {@code orders.3of4}. So a client that assumes
-     * another number of shards reaches no group, instead of the wrong one.
+     * The names of the groups: just {@link #name} for a single group, and names such as {@code orders.0of4} to
+     * {@code orders.3of4} for shards. So a client that assumes another number of shards reaches no group, instead of
+     * the wrong one.
      */
     public List<String> groupNames() {
         return shards == 1

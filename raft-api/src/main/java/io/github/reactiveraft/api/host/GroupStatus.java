@@ -9,32 +9,38 @@ import java.util.SortedSet;
 
 /** One group in a {@link Placement}. Immutable. Later releases may add methods. */
 public interface GroupStatus {
-    /** Its name and number. */
+    /** The group's id, which consists of its name and a unique number. */
     GroupId id();
 
-    /** What it was created from, or was last moved with. */
+    /** The spec that the group was created with, or that was last passed to {@link HostAdmin#moveGroup}. */
     GroupSpec spec();
 
-    /** The id of its log; empty until the group has been bootstrapped. It serves no client before that. */
+    /**
+     * The group's own cluster id. It is empty until the group has been bootstrapped; the group serves no clients before
+     * that.
+     */
     Optional<ClusterId> clusterId();
 
-    /** The hosts of its voting replicas. {@link GroupSpec#learners} names the others. */
+    /** The hosts of the group's voting replicas. {@link GroupSpec#learners} names those of its learners. */
     SortedSet<NodeId> hosts();
 
-    /** Where its voting replicas will be; this differs from {@link #hosts} while it is created or moved. */
+    /**
+     * The hosts that are to have the group's voting replicas. They differ from {@link #hosts} while the group is being
+     * created or moved.
+     */
     SortedSet<NodeId> targetHosts();
 
     /** The hosts whose replica is ready, without the learners. */
     SortedSet<NodeId> readyHosts();
 
-    /** Those of {@link GroupSpec#learners} whose replica is ready, and does not vote. */
+    /** The hosts in {@link GroupSpec#learners} whose replica is ready and is not a voter. */
     default SortedSet<NodeId> readyLearners() {
         return Collections.emptySortedSet();
     }
 
-    /** Its leader with the term; term 0 if it has none. */
+    /** The group's leader and its term. The term is 0 if the group has no leader. */
     LeaderChange leader();
 
-    /** What is wrong with it, and the next step. */
+    /** What is wrong with the group, and what to do about it; empty if nothing is wrong. */
     Optional<String> problem();
 }

@@ -17,7 +17,10 @@ public interface HostAdmin {
     /** The name of the group that keeps the catalog of hosts and groups. All hosts are its members. */
     String CATALOG_GROUP = "_hosts";
 
-    /** The hosts and groups. If the catalog has no leader, any host tells what it knows. */
+    /**
+     * Emits the status of all hosts and groups. If the {@link #CATALOG_GROUP catalog} has no leader, one host answers
+     * with what it knows.
+     */
     Mono<Placement> placement();
 
     /**
@@ -39,19 +42,20 @@ public interface HostAdmin {
     Mono<Void> deleteGroup(String name);
 
     /**
-     * Gives an existing group or all shards the replicas, learners and preferred leaders of this spec, and no others;
-     * completes when they have the replicas. To change a part, begin with {@link GroupStatus#spec}.
+     * Changes the replicas, learners and preferred leaders of an existing group, or of all its shards, to exactly those
+     * of the spec. The stream completes when the replicas are in place. To change only some of these settings, derive
+     * the spec from {@link GroupStatus#spec}.
      */
     Flux<Placement> moveGroup(GroupSpec spec);
 
-    /** Lets the hosts start those replicas of a group or of all shards again that have failed. */
+    /** Restarts the failed replicas of a group, or of all its shards. */
     Mono<Void> restartGroup(String name);
 
     /**
-     * Gives one group or shard that has lost its majority a new log, and completes when that serves. It begins with the
-     * directory {@code import/GROUP} of a host, which holds a restored backup or a replica that was recovered by force.
-     * <em>Commands that this directory lacks are lost.</em> The old replicas stop at once, and are deleted when the new
-     * ones serve. It is refused while the group has a leader.
+     * Replaces a group or shard that has lost its majority, and completes when the replacement serves clients. The
+     * replacement starts from the directory {@code import/GROUP} of a host, which holds a restored backup or a replica
+     * that was recovered by force. <em>Commands that this directory lacks are lost.</em> The old replicas stop at once,
+     * and are deleted when the new ones serve. The call is refused while the group has a leader.
      *
      * @param group one of {@link GroupSpec#groupNames}
      */
@@ -60,7 +64,7 @@ public interface HostAdmin {
     /**
      * Adds a running host that is set to join, and completes when the cluster is balanced. While balancing is paused or
      * waits for a host that is down, it completes when the new one has joined. It does not wait for groups that need an
-     * operator; the last placement has their problems. Drain it to undo this.
+     * operator; the last placement has their problems. To undo this call, {@link #drainHost drain} the host.
      */
     Flux<Placement> addHost(NodeId host, String address);
 
@@ -76,10 +80,13 @@ public interface HostAdmin {
     /** Removes a drained host from the cluster. It can be stopped for good afterwards. */
     Mono<Void> removeHost(NodeId host);
 
-    /** Stops moving replicas and leaders for evenness. Moves under way, drains and {@link #moveGroup} go on. */
+    /**
+     * Stops the automatic balancing of replicas and leaders across the hosts. Moves in progress, drains and
+     * {@link #moveGroup} are not affected.
+     */
     Mono<Void> pauseBalancing();
 
-    /** Ends {@link #pauseBalancing}. */
+    /** Resumes the automatic balancing after {@link #pauseBalancing}. */
     Mono<Void> resumeBalancing();
 
     /** Completes when the placement {@link Placement#isBalanced is balanced}. */

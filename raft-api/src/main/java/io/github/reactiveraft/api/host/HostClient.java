@@ -17,9 +17,12 @@ public interface HostClient {
      */
     <C, Q, R> RaftClient<C, Q, R> group(String name, Codecs<C, Q, R> codecs);
 
-    /** The calls for operators. Those for a single group, such as backups, are in its own {@link RaftClient#admin}. */
+    /**
+     * Returns the administration API for hosts and groups. Operations within one group, such as backups, are in the
+     * {@link RaftClient#admin} of that group's client.
+     */
     HostAdmin admin();
 
-    /** Closes this, and the clients of all groups. */
+    /** Closes this client, and all clients that {@link #group} has created. */
     Mono<Void> close();
 }

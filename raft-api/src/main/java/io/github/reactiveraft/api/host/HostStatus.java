@@ -6,33 +6,33 @@ import java.util.SortedSet;
 
 /** One host in a {@link Placement}. Immutable. Later releases may add methods. */
 public interface HostStatus {
-    /** Its name. */
+    /** The host's name. */
     NodeId id();
 
-    /** Where the other hosts reach it; empty if that is unknown. */
+    /** The address at which the other hosts reach this one; empty if it is unknown. */
     String address();
 
-    /** Its zone; empty if it has none. */
+    /** The host's zone; empty if it has none. */
     String zone();
 
-    /** The kinds of groups that it can run. */
+    /** The {@link GroupSpec#kind kinds} of state machines that the host can run. */
     SortedSet<String> kinds();
 
-    /** Whether it answers the host that was asked. */
+    /** Whether this host is reachable from the host that reported the placement. */
     boolean isUp();
 
-    /** Whether its replicas are being moved away, or have been. */
+    /** Whether the host is being drained or has been drained; see {@link HostAdmin#drainHost}. */
     boolean isDraining();
 
-    /** Whether it votes in the catalog. Up to five hosts do. */
+    /** Whether the host is a voter of the {@link HostAdmin#CATALOG_GROUP catalog}. Up to five hosts are. */
     boolean isCatalogVoter();
 
-    /** How many replicas it has, including those that are being added or removed. */
+    /** How many replicas the host has, including those that are being added or removed. */
     int replicaCount();
 
-    /** How many groups it leads. */
+    /** How many groups the host leads. */
     int leaderCount();
 
-    /** What is wrong with it, and the next step. */
+    /** What is wrong with the host, and what to do about it; empty if nothing is wrong. */
     Optional<String> problem();
 }

@@ -14,10 +14,13 @@ public interface Placement {
     /** The hosts, by name. */
     SortedMap<NodeId, HostStatus> hosts();
 
-    /** The groups, by name. Each shard is one. */
+    /** The groups, by name. Each shard is listed as a group. */
     SortedMap<String, GroupStatus> groups();
 
-    /** The group that a client reaches if it names none: {@code main}, or the one that single nodes had. */
+    /**
+     * The group that a client reaches if it names no group. That is {@code main} or, in a cluster that began as single
+     * nodes, the group that those nodes ran.
+     */
     default Optional<GroupStatus> mainGroup() {
         return Optional.ofNullable(groups().get("main"));
     }

@@ -13,7 +13,10 @@ import reactor.core.publisher.Mono;
  * client of all groups, wherever their replicas are. Later releases may add methods.
  */
 public interface RaftHost extends HostClient {
-    /** The single node that this presents as a host with one fixed group; empty for a host with a catalog. */
+    /**
+     * The underlying node, if this object only adapts a single node to look like a host with one fixed group. It is
+     * empty for a real host.
+     */
     default Optional<RaftNode<?, ?, ?>> singleNode() {
         return Optional.empty();
     }
@@ -21,7 +24,7 @@ public interface RaftHost extends HostClient {
     /** This host's name. */
     NodeId id();
 
-    /** What this host knows of all hosts and groups. Never blocks, and asks nobody. */
+    /** What this host knows of all hosts and groups. This method never blocks, and sends no requests. */
     Placement placement();
 
     /** The replica of a group, if it runs on this host. */
@@ -34,10 +37,14 @@ public interface RaftHost extends HostClient {
     Flux<LocalReplica> replicas();
 
     /**
-     * After a start, it is ready once its replicas vote and have caught up, so that a rolling restart may go on. It
-     * does not wait for a group that cannot get a leader, unless all its replicas have failed, or all of several with
-     * one kind. From then on, a failed replica does not make it unready, because the other groups still serve. Never
-     * blocks.
+     * Returns whether the host is ready and live, and why. This method never blocks.
+     *
+     * <p>After a start, the host becomes ready once its replicas have caught up and those that are voters can vote, so
+     * that a rolling restart may proceed. It does not wait for a group that cannot elect a leader, except in two cases
+     * that suggest a faulty release: all replicas on this host have failed, or it has several replicas of one
+     * {@link GroupSpec#kind kind} and all of those have failed.
+     *
+     * <p>Once the host is ready, a failed replica does not make it unready, because the other groups still serve.
      */
     Health health();
 

@@ -79,7 +79,7 @@ public final class Bytes {
         return hash;
     }
 
-    /** Only the length, because payloads do not belong in logs. */
+    /** Returns only the length, so that payloads do not appear in log output. */
     @Override
     public String toString() {
         return length + " bytes";

@@ -18,7 +18,7 @@ import java.util.TreeMap;
  */
 public final class EntryBatch {
 
-    /** The bytes of an entry beside its payload. */
+    /** The number of bytes that an entry takes in addition to its payload. */
     public static final int ENTRY_OVERHEAD = EntryLayout.OVERHEAD;
 
     private static final EntryBatch EMPTY = new EntryBatch(new byte[0], new int[] {0}, 0, 0);
@@ -225,7 +225,7 @@ public final class EntryBatch {
         return EntryLayout.payload(bytes, position(index), view);
     }
 
-    /** Whether an entry of type {@link EntryType#MEMBERSHIP} is among these. */
+    /** Whether this batch contains an entry of type {@link EntryType#MEMBERSHIP}. */
     public boolean hasMembership() {
         for (int i = first; i < first + count; i++) {
             if (EntryLayout.type(bytes, positions[i]) == EntryType.MEMBERSHIP.code()) {
@@ -235,7 +235,7 @@ public final class EntryBatch {
         return false;
     }
 
-    /** The memberships that entries of type {@link EntryType#MEMBERSHIP} among these bring, by index. */
+    /** The memberships in this batch's entries of type {@link EntryType#MEMBERSHIP}, by index. */
     public SortedMap<Long, Membership> memberships() {
         if (!hasMembership()) {
             return Collections.emptySortedMap();
@@ -249,12 +249,12 @@ public final class EntryBatch {
         return found;
     }
 
-    /** The membership that an entry of type {@link EntryType#MEMBERSHIP} brings. */
+    /** Decodes the membership in an entry of type {@link EntryType#MEMBERSHIP}. */
     public Membership membership(long index) {
         return MembershipCodec.decode(payload(index));
     }
 
-    /** The identities that entries among these give the cluster, by index. */
+    /** The cluster identities that entries of this batch assign, by index. */
     public SortedMap<Long, ClusterIdentity> clusterIdentities() {
         if (!hasMembership()) {
             return Collections.emptySortedMap();

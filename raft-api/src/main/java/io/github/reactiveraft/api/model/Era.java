@@ -1,13 +1,13 @@
 package io.github.reactiveraft.api.model;
 
 /**
- * The part of a cluster's history that a term belongs to. A new era begins when the cluster goes on from one member,
- * because a majority is lost for good. Members that it went on without may come back, and may even be a majority among
- * themselves; but all their terms are of an earlier era. The upper half of each term is its era, so that every message
- * and every entry tells it.
+ * The period of a cluster's history that a term belongs to. A new era begins with each forced recovery, which continues
+ * the cluster from one member after a majority was lost for good. The lost members may come back, and may even form a
+ * majority among themselves, but all their terms belong to an earlier era. The upper 32 bits of a term hold its era, so
+ * every message and every entry carries it.
  *
  * @param number how many eras there were before, from 0
- * @param chance distinguishes eras that were begun on different members, though only one should have been
+ * @param chance a random value that distinguishes the eras if several members were recovered separately by mistake
  */
 public record Era(int number, int chance) {
 
@@ -23,13 +23,13 @@ public record Era(int number, int chance) {
     /**
      * The era after this one.
      *
-     * @param data the random number of the data that the cluster goes on from, {@link Incarnation#drawn}
+     * @param data the id of the data that the cluster is recovered from; see {@link Incarnation#drawn}
      */
     public Era next(long data) {
         return new Era(number + 1, (int) data & CHANCES);
     }
 
-    /** The term with which the era begins. There is room for four billion more. */
+    /** The term with which the era begins. An era has room for about four billion terms. */
     public long firstTerm() {
         return (long) number << NUMBER_SHIFT | (long) chance << CHANCE_SHIFT;
     }

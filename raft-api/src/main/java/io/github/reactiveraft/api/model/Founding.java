@@ -1,8 +1,8 @@
 package io.github.reactiveraft.api.model;
 
 /**
- * How a node was first started, and how much data it has. Members compare it, because a first start with a wrong list
- * of members creates a second cluster of the same name.
+ * The initial members that a node was bootstrapped with, and how much data it has. Members compare it, because a first
+ * start with a wrong list of members creates a second cluster of the same name.
  *
  * @param members the members given at its first start
  * @param lastIndex the last index of its log, 0 if it has no data
@@ -10,7 +10,7 @@ package io.github.reactiveraft.api.model;
  */
 public record Founding(Membership members, long lastIndex, boolean isEstablished) {
 
-    /** For people. */
+    /** Returns the initial voters and the last index as human-readable text. */
     @Override
     public String toString() {
         return members.voters() + (lastIndex == 0 ? ", without data" : ", with data up to index " + lastIndex);

@@ -12,8 +12,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param term the latest term seen, from 0
  * @param votedFor the candidate that got this node's vote in that term, or null
- * @param incarnations the latest known incarnation of every other member. If a member's data does not continue it, the
- *     member lost its disk or came back with an older copy. It must not vote, because it may have forgotten a vote
+ * @param incarnations the latest known incarnation of every other member. If a member's data does not
+ *     {@link Incarnation#continues continue} that incarnation, the member lost its disk or came back with an older
+ *     copy. It must not vote, because it may have forgotten a vote
  */
 public record HardState(long term, @Nullable NodeId votedFor, SortedMap<NodeId, Incarnation> incarnations) {
 
@@ -32,12 +33,12 @@ public record HardState(long term, @Nullable NodeId votedFor, SortedMap<NodeId, 
         incarnations = Collections.unmodifiableSortedMap(new TreeMap<>(incarnations));
     }
 
-    /** The same incarnations in a later term, with a vote or without. */
+    /** Returns a copy with the given term and vote. The vote is null if the node has not voted in that term. */
     public HardState inTerm(long newTerm, @Nullable NodeId vote) {
         return new HardState(newTerm, vote, incarnations);
     }
 
-    /** The same state with a new incarnation of one member. */
+    /** Returns a copy that records the given incarnation for a member. */
     public HardState knowing(NodeId node, Incarnation incarnation) {
         SortedMap<NodeId, Incarnation> known = new TreeMap<>(incarnations);
         known.put(node, incarnation);

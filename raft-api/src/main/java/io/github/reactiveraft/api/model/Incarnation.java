@@ -1,13 +1,17 @@
 package io.github.reactiveraft.api.model;
 
 /**
- * Identifies a member's data and its present opening. Each opening has its own number, which is on disk before the
- * member sends anything: the upper half counts the openings, the lower half is random. So two copies of one directory
- * differ once both were opened. The number of the opening before shows which one this continues.
+ * Identifies a member's data directory and its current start, so that other members can detect a wiped disk or an old
+ * copy of the directory.
  *
- * @param drawn the random number of the data, from its creation
- * @param start the number of the present opening, 0 if there was none yet
- * @param previous the number of the opening before, 0 if there was none
+ * <p>Each time the storage is opened, it gets a new start number, which is on disk before the member sends anything.
+ * The upper 32 bits count the starts, and the lower 32 bits are random. So two copies of one directory differ once both
+ * were opened.
+ *
+ * @param drawn the id of the data: a random number that is chosen when the data is created, and stays the same across
+ *     restarts
+ * @param start the number of the current start, 0 if the data was never opened
+ * @param previous the number of the start that this one follows, 0 if there was none
  */
 public record Incarnation(long drawn, long start, long previous) {
 
@@ -16,7 +20,7 @@ public record Incarnation(long drawn, long start, long previous) {
     /**
      * Checks the numbers.
      *
-     * @throws IllegalArgumentException if one opening does not follow the other
+     * @throws IllegalArgumentException if {@code start} does not directly follow {@code previous}
      */
     public Incarnation {
         boolean isUnopened = start == 0 && previous == 0;
@@ -27,23 +31,24 @@ public record Incarnation(long drawn, long start, long previous) {
         }
     }
 
-    /** New data that was never opened. */
+    /** Returns the incarnation of new data with the given id, which has never been opened. */
     public static Incarnation of(long drawn) {
         return new Incarnation(drawn, 0, 0);
     }
 
     /**
-     * The same data, opened once more.
+     * Returns the incarnation for the next start with the same data.
      *
-     * @param chance a random number, which distinguishes this opening from those of other copies
+     * @param chance a random number, which distinguishes this start from those of other copies
      */
     public Incarnation opened(long chance) {
         return new Incarnation(drawn, (count(start) + 1) << COUNT_SHIFT | (chance & 0xFFFF_FFFFL), start);
     }
 
     /**
-     * Whether this can be the same data as a known incarnation, in the same opening or a later one. It is not if it
-     * branches off before the known opening: then it is an older copy, which has lost what the member promised since.
+     * Whether this can be the same data as a known incarnation, at the same start or a later one. It is false for other
+     * data, and for a copy that branches off before the known start. Such a copy lacks the votes and entries that the
+     * member has stored since.
      */
     public boolean continues(Incarnation known) {
         return drawn == known.drawn

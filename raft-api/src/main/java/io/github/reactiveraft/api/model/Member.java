@@ -3,17 +3,17 @@ package io.github.reactiveraft.api.model;
 import java.util.Objects;
 
 /**
- * What the cluster knows of a member beside its name.
+ * The address, data id and leader preference of one member in a {@link Membership}.
  *
- * @param address where it can be reached, as the transport writes it; empty if only the settings of each member say so
- * @param data the number of its data, {@link Incarnation#drawn}: a node of the same name with other data is not this
- *     member. 0 if none is named yet. In a cluster with an id, the member then does not count; in one without, the
- *     first data count that are met under this name
- * @param isPreferred whether it shall lead, if it can
+ * @param address the address in the transport's format; empty if the other members take it from their own settings
+ * @param data the id of the member's data, {@link Incarnation#drawn}: a node with the same name but other data is not
+ *     this member. It is 0 if no id is recorded yet. In a cluster with a cluster id, the member then does not count
+ *     towards the quorum; in one without, the first data seen under this name is accepted
+ * @param isPreferred whether the member is a preferred leader
  */
 public record Member(String address, long data, boolean isPreferred) {
 
-    /** The longest address. */
+    /** The maximum length of an address, in characters. */
     public static final int MAX_ADDRESS_LENGTH = 255;
 
     /** A member of which only the name is known. */
@@ -33,12 +33,12 @@ public record Member(String address, long data, boolean isPreferred) {
         this(address, data, false);
     }
 
-    /** The same member at another address. */
+    /** Returns a copy with another {@link #address}. */
     public Member at(String newAddress) {
         return new Member(newAddress, data, isPreferred);
     }
 
-    /** A member of that name with other data. */
+    /** Returns a copy with another {@link #data} id. */
     public Member withData(long newData) {
         return new Member(address, newData, isPreferred);
     }

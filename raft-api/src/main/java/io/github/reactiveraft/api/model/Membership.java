@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param outgoing the voters before the change that is under way: until it is over, every decision takes a majority of
  *     both sets (thesis §4.3). Empty if no voters are being changed
  * @param members all members. Those that are in neither set are learners: they get the log, but do not vote
- * @param target what the change under way leads to: a membership without outgoing voters and without a target. Null if
- *     none is under way
+ * @param target the membership that the change in progress will end with, which has no outgoing voters and no target
+ *     itself. Null if no change is in progress
  */
 public record Membership(
         SortedSet<NodeId> voters,
@@ -24,18 +24,18 @@ public record Membership(
         SortedMap<NodeId, Member> members,
         @Nullable Membership target) {
 
-    /** The most members, learners included. */
+    /** The maximum number of members, learners included. */
     public static final int MAX_MEMBERS = 255;
 
-    /** What a node knows that was started to join a cluster, and has not heard from it yet. */
+    /** The empty membership of a node that was started to join a cluster, and has not heard from it yet. */
     public static final Membership NONE = new Membership(
             Collections.emptySortedSet(), Collections.emptySortedSet(), Collections.emptySortedMap(), null);
 
     /**
      * Copies the sets.
      *
-     * @throws IllegalArgumentException if nobody votes, a voter is no member, there are too many members, or the target
-     *     is itself on the way to another one
+     * @throws IllegalArgumentException if there are members but no voters, a voter is not a member, there are too many
+     *     members, or the target has outgoing voters or a target itself
      */
     public Membership {
         voters = Collections.unmodifiableSortedSet(new TreeSet<>(voters));
@@ -58,7 +58,7 @@ public record Membership(
     }
 
     /**
-     * Voters of which only the names are known, as when a cluster is bootstrapped.
+     * Creates a membership of voters of which only the names are known, as when a cluster is bootstrapped.
      *
      * @throws IllegalArgumentException if there are none
      */
@@ -80,28 +80,34 @@ public record Membership(
         return members;
     }
 
-    /** Whether this node votes, now or until the change under way is over. */
+    /** Whether the given node is among the {@link #voters} or the {@link #outgoing} voters. */
     public boolean hasVoter(NodeId node) {
         return voters.contains(node) || outgoing.contains(node);
     }
 
+    /** Whether the given node is a member, either as a voter or as a learner. */
     public boolean hasMember(NodeId node) {
         return members.containsKey(node);
     }
 
-    /** The number of a member's data; 0 if it is no member, or if the first data that are met count. */
+    /**
+     * Returns the id of the data that a member must have, which tells it from a node of the same name with a wiped
+     * disk; see {@link Member#data}. It is 0 if the node is not a member, or if no id is recorded for it yet.
+     */
     public long dataOf(NodeId node) {
         Member member = members.get(node);
         return member == null ? 0 : member.data();
     }
 
-    /** Whether a member shall lead, if it can. */
+    /** Whether the given node is a preferred leader. */
     public boolean isPreferred(NodeId node) {
         Member member = members.get(node);
         return member != null && member.isPreferred();
     }
 
-    /** Whether decisions take a majority of two sets of voters. */
+    /**
+     * Whether the cluster is in joint consensus, where decisions need a majority of both the old and the new voters.
+     */
     public boolean isJoint() {
         return !outgoing.isEmpty();
     }
@@ -114,17 +120,17 @@ public record Membership(
                 && members.values().stream().allMatch(Member.UNKNOWN::equals);
     }
 
-    /** What the change under way leads to; this membership if there is none. */
+    /** Returns the {@link #target} of the change in progress, or this membership if there is no change. */
     public Membership end() {
         return target == null ? this : target;
     }
 
-    /** The same membership on the way to another one, or to none. */
+    /** Returns a copy with the given {@link #target}, or without a target if it is null. */
     public Membership towards(@Nullable Membership newTarget) {
         return new Membership(voters, outgoing, members, newTarget);
     }
 
-    /** For people. */
+    /** Returns a human-readable list of the voters, preferred leaders, learners and target. */
     @Override
     public String toString() {
         SortedSet<NodeId> learners = new TreeSet<>(members.keySet());

@@ -86,7 +86,7 @@ public final class MembershipCodec {
     /**
      * Decodes untrusted bytes, which must end with the membership.
      *
-     * @throws IllegalArgumentException if they are no membership
+     * @throws IllegalArgumentException if they are not a valid membership
      */
     public static Membership decode(ByteBuffer bytes) {
         return decodeAll(bytes).membership();

@@ -4,7 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 
 /**
- * A request between members whose meaning only the nodes know: a type number and bytes. Unlike {@link RaftRequest}, the
+ * A request between members that is opaque to the transport: a type number and bytes. Unlike {@link RaftRequest}, the
  * set of these is open, so a transport carries new ones without being changed. The answer is a
  * {@link RaftResponse.Forwarded} or a {@link RaftResponse.Refused}. Immutable.
  */
@@ -29,7 +29,7 @@ public final class PeerMessage {
         this.payload = payload;
     }
 
-    /** The message in a request that {@link #toRequest} has made; empty for any other request. */
+    /** Unwraps the message from a request that {@link #toRequest} has made. Returns empty for any other request. */
     public static Optional<PeerMessage> in(RaftRequest request) {
         if (!(request instanceof RaftRequest.Forward forward) || forward.kind() != RaftRequest.Forward.Kind.MEMBERS) {
             return Optional.empty();
@@ -39,7 +39,7 @@ public final class PeerMessage {
         return Optional.of(new PeerMessage(type, type == 0 ? Bytes.empty() : Bytes.copyOf(bytes)));
     }
 
-    /** The same message for a member or a transport that carries nothing but {@link RaftRequest}s. */
+    /** Wraps this message in a request, for a member or a transport that supports only {@link RaftRequest}s. */
     public RaftRequest toRequest() {
         byte[] bytes = new byte[type == 0 ? 0 : 1 + payload.length()];
         if (type != 0) {

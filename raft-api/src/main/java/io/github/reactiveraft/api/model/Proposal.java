@@ -34,9 +34,9 @@ public record Proposal(EntryType type, long session, long sequence, Bytes payloa
     }
 
     /**
-     * Opens a session.
+     * Returns a proposal that opens a session.
      *
-     * @param timeout in the log's time, 1 ms or more
+     * @param timeout the session timeout in log time, 1 ms or more
      */
     public static Proposal openSession(Duration timeout) {
         byte[] payload = ByteBuffer.allocate(Long.BYTES)
@@ -46,17 +46,17 @@ public record Proposal(EntryType type, long session, long sequence, Bytes payloa
         return new Proposal(EntryType.OPEN_SESSION, 0, 0, Bytes.of(payload));
     }
 
-    /** Changes the membership. */
+    /** Returns a proposal that changes the membership. */
     public static Proposal membership(Membership next) {
         return new Proposal(EntryType.MEMBERSHIP, 0, 0, MembershipCodec.encode(next));
     }
 
-    /** Changes the membership, and gives the cluster its id. */
+    /** Returns a proposal that changes the membership, and gives the cluster its id. */
     public static Proposal membership(Membership next, ClusterIdentity identity) {
         return new Proposal(EntryType.MEMBERSHIP, 0, 0, MembershipCodec.encode(next, identity));
     }
 
-    /** Changes nothing. */
+    /** Returns a proposal that changes nothing. */
     public static Proposal noop() {
         return NOOP;
     }

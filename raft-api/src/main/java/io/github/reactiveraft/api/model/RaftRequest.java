@@ -23,19 +23,20 @@ public sealed interface RaftRequest {
      * @param term the candidate's term
      * @param candidate the sender
      * @param lastEntry the last entry of its log (§5.4.1)
-     * @param isHandover whether the leader of the term before asked for this election, so that voters need not wait
-     *     until they miss it (thesis §4.2.3)
+     * @param isHandover whether the leader of the term before asked for this election, so that voters need not wait for
+     *     their contact with that leader to time out (thesis §4.2.3)
      */
     record RequestVote(long term, NodeId candidate, EntryId lastEntry, boolean isHandover) implements RaftRequest {
 
-        /** An election that no leader asked for. */
+        /** Creates a vote request for an ordinary election, which is not part of a leadership transfer. */
         public RequestVote(long term, NodeId candidate, EntryId lastEntry) {
             this(term, candidate, lastEntry, false);
         }
     }
 
     /**
-     * Asks a member whose log is complete to start an election now, because the leader is about to stop (thesis §3.10).
+     * Asks a member whose log is complete to start an election now, because the leader is transferring its leadership
+     * (thesis §3.10).
      *
      * @param term the leader's term
      * @param leader the sender
@@ -171,8 +172,8 @@ public sealed interface RaftRequest {
             /** Execute a command of a session once, however often this is repeated, and answer with its result. */
             SUBMIT_ONCE,
             /**
-             * Tell the membership, and how much of the log each member has. A payload names another question about the
-             * members, see {@code docs/internals/wire-format.md}.
+             * Answer with the membership, and how much of the log each member has. A payload names another question
+             * about the members, see {@code docs/internals/wire-format.md}.
              */
             MEMBERS,
             /** Begin to change the membership. The payload names the wanted one, and the one that it is to replace. */
@@ -181,9 +182,9 @@ public sealed interface RaftRequest {
     }
 
     /**
-     * Asks for the entries after another one, for a member that has lost some by damage while there is no leader. The
-     * answer contains only entries up to one that the member names: by log matching (§5.3), these are the ones that it
-     * had.
+     * Asks for log entries that the sender has lost through disk damage, while there is no leader to send them. The
+     * answer ends no later than at an entry in {@code known}. So by log matching (§5.3), it contains the same entries
+     * that the sender had.
      *
      * @param after the last entry of its log, {@link EntryId#NONE} if it is empty
      * @param known later entries that its log had, ascending by index, 1 to {@link #MAX_KNOWN}

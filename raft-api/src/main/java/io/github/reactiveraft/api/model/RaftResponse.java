@@ -79,7 +79,7 @@ public sealed interface RaftResponse {
      *
      * @param outcome what became of the request
      * @param payload the encoded result if {@link Outcome#DONE}, else empty
-     * @param message the reason, for people; empty if done
+     * @param message a human-readable reason; empty if done
      * @param leader the leader, if known and the outcome is {@link Outcome#NOT_LEADER}
      */
     record Forwarded(
@@ -129,20 +129,20 @@ public sealed interface RaftResponse {
      * Answer to {@link RaftRequest.Introduce}.
      *
      * @param own how the receiver was bootstrapped
-     * @param removedAt if the sender of the request is no member: the index of a committed membership without it. Else
-     *     0
+     * @param removedAt if the sender of the request is not a member, the index of a committed membership without it;
+     *     otherwise 0
      */
     record Founded(Founding own, long removedAt) implements RaftResponse {}
 
     /**
      * The request was refused before it was processed.
      *
-     * @param reason why not
-     * @param message for people, may be empty
+     * @param reason why the request was refused
+     * @param message a human-readable explanation, which may be empty
      */
     record Refused(Reason reason, String message) implements RaftResponse {
 
-        /** Codes are on the wire and never change. */
+        /** Why a request was refused. The codes are part of the wire protocol, and never change. */
         public enum Reason {
             /** The receiver does not know the protocol version. */
             VERSION,

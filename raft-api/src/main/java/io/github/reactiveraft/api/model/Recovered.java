@@ -18,11 +18,11 @@ import org.jspecify.annotations.Nullable;
  * @param lastIndex the last log index; the base's for an empty log
  * @param lastTimestamp the last entry's log time; that of the snapshot for an empty log, 0 without one
  * @param membership the initial membership
- * @param lastKnown if the log has lost entries by damage that may have been acknowledged: the last entry that it had,
- *     or a later one; otherwise {@link EntryId#NONE}
+ * @param lastKnown if damage has destroyed entries that may have been acknowledged, the last entry that the log had, or
+ *     a later one; otherwise {@link EntryId#NONE}
  * @param stranded those of the lost entries that can still be read after the damage, in the order of the files
- * @param memberships those that entries of the log after the snapshot have brought, by index; null if the storage does
- *     not know: then the node reads the log for them
+ * @param memberships the memberships in the log entries after the snapshot, by index. If the storage does not track
+ *     them, this is null, and the node reads the log to find them
  */
 public record Recovered(
         Incarnation incarnation,
@@ -43,7 +43,7 @@ public record Recovered(
         memberships = memberships == null ? null : Collections.unmodifiableSortedMap(new TreeMap<>(memberships));
     }
 
-    /** The same content with these memberships in the log. */
+    /** Returns a copy with the given {@link #memberships}. */
     public Recovered withMemberships(SortedMap<Long, Membership> found) {
         return new Recovered(
                 incarnation,
@@ -59,7 +59,7 @@ public record Recovered(
                 found);
     }
 
-    /** Without knowing whether the log changes the membership. */
+    /** Describes a storage that does not track the {@link #memberships} in its log. */
     public Recovered(
             Incarnation incarnation,
             HardState hardState,
@@ -85,12 +85,12 @@ public record Recovered(
                 null);
     }
 
-    /** Whether the log has lost entries by damage that may have been acknowledged. */
+    /** Whether damage has destroyed log entries that the node may have acknowledged. */
     public boolean isDoubtful() {
         return !lastKnown.equals(EntryId.NONE);
     }
 
-    /** Without readable entries after the damage. */
+    /** Describes a storage that has no {@link #stranded} entries. */
     public Recovered(
             Incarnation incarnation,
             HardState hardState,
@@ -114,7 +114,7 @@ public record Recovered(
                 List.of());
     }
 
-    /** Without damage. */
+    /** Describes a storage whose log is undamaged. */
     public Recovered(
             Incarnation incarnation,
             HardState hardState,
@@ -127,7 +127,7 @@ public record Recovered(
         this(incarnation, hardState, snapshot, base, termRuns, lastIndex, lastTimestamp, membership, EntryId.NONE);
     }
 
-    /** Without a snapshot or damage: a log from the first entry on. */
+    /** Describes a storage without a snapshot, whose log is undamaged and begins with the first entry. */
     public Recovered(
             Incarnation incarnation,
             HardState hardState,

@@ -1,7 +1,8 @@
 package io.github.reactiveraft.api.model;
 
 /**
- * Adopts a staged snapshot: from now on the log may start after it (§7).
+ * Tells a storage to make a completely written (staged) snapshot its current one, so that the log entries which it
+ * covers can be deleted (§7).
  *
  * @param snapshot the completely staged snapshot
  * @param base the entry before the first one that stays in the log: the snapshot's last one, or an earlier one if

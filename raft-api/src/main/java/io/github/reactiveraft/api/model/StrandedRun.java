@@ -1,7 +1,8 @@
 package io.github.reactiveraft.api.model;
 
 /**
- * Entries that can be read after damage in a log file. Damage separates them from the log before it.
+ * Consecutive entries that are still readable, but follow a damaged part of a log file, which separates them from the
+ * rest of the log.
  *
  * @param before the lost entry right before them
  * @param last the last of these entries

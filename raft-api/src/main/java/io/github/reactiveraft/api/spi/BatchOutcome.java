@@ -8,8 +8,8 @@ import reactor.core.publisher.Mono;
 public sealed interface BatchOutcome {
 
     /**
-     * Stands for a result that the node had no memory for beside the others of its batch. The client gets it by sending
-     * the same item again, alone.
+     * The error of an item whose result did not fit into memory together with the other results of its batch. The
+     * client gets it by sending the same item again, alone.
      */
     RaftException TOO_LARGE = new RaftException.OutcomeUnknown(
             "The results of this batch are too large together: send the item again alone", null);
@@ -25,14 +25,14 @@ public sealed interface BatchOutcome {
     /**
      * The command was executed, or the query was answered.
      *
-     * @param result encoded
+     * @param result the encoded result or answer
      */
     record Done(Bytes result) implements BatchOutcome {}
 
     /**
-     * There is no result.
+     * The item has failed.
      *
-     * @param cause the error that the item would have had by itself
+     * @param cause the error that the item would have had outside a batch
      */
     record Failed(Throwable cause) implements BatchOutcome {}
 }

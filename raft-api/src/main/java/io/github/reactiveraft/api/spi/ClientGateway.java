@@ -31,7 +31,7 @@ import reactor.core.publisher.Mono;
  */
 public interface ClientGateway {
 
-    /** For nodes that serve no clients, only other members. */
+    /** A gateway that refuses clients, for nodes that serve only other members. */
     // No deadlock: the class is used only here, so no thread can initialise it first.
     @SuppressWarnings("ClassInitializationDeadlock")
     ClientGateway NONE = new RejectingClientGateway();
@@ -40,7 +40,7 @@ public interface ClientGateway {
     Mono<Long> openSession();
 
     /**
-     * Sends one command once.
+     * Makes one attempt to execute a command.
      *
      * @param ticket the command's number in its session; null if it is to be executed each time it is sent
      * @return the result; or an error, {@link RaftException.SessionExpired} among them
@@ -51,8 +51,8 @@ public interface ClientGateway {
     Mono<Bytes> read(Bytes query, ReadMode mode);
 
     /**
-     * Sends each of several commands once, and answers several linearizable reads. The items run concurrently, and each
-     * has its own outcome. A node handles them as one request where it can, which costs less than a call for each.
+     * Makes one attempt at each of several commands and linearizable reads. The items run concurrently, and each has
+     * its own outcome. A node handles them as one request where it can, which costs less than a call for each.
      *
      * @return the outcomes in the order of the items, when all are known
      */
@@ -67,18 +67,21 @@ public interface ClientGateway {
                 .collectList();
     }
 
-    /** The changes after the subscription. */
+    /** Watches the changes after the subscription. */
     Flux<Change<Bytes>> watch();
 
-    /** The changes from an index on, 1 or more. */
+    /** Watches the changes starting at the given index, which is 1 or more. */
     Flux<Change<Bytes>> watch(long fromIndex);
 
-    /** The changes after a position. */
+    /** Watches the changes after a position. */
     default Flux<Change<Bytes>> watch(WatchPosition position) {
         return position.resume(index -> watch(index));
     }
 
-    /** The changes of a valid topic after a position, and bookmarks between them. */
+    /**
+     * Watches the changes of a topic after a position, with bookmarks between them; see {@link TopicEvent}. The topic
+     * must be valid.
+     */
     default Flux<TopicEvent<Bytes>> watch(String topic, WatchPosition position) {
         return Flux.error(() -> new RaftException.Unavailable("This node does not serve topics: ask another one"));
     }
@@ -87,24 +90,32 @@ public interface ClientGateway {
     Flux<LeaderChange> leaders();
 
     /**
-     * The id of the cluster, now and at every change. Emits nothing while none is known. A node emits an id that it
-     * knows during the subscription, and never a second one.
+     * The id of the cluster, now and at every change. Emits nothing while none is known. A node that already knows its
+     * id emits it while it is being subscribed to. It never emits a second id.
      */
     default Flux<ClusterId> clusterIds() {
         return Flux.empty();
     }
 
-    /** The same id with its origin, by which clients tell a restored cluster from one that was started by mistake. */
+    /**
+     * The cluster's id with its origin, by which clients tell a restored cluster from one that was started by mistake.
+     */
     default Optional<ClusterIdentity> clusterIdentity() {
         return Optional.empty();
     }
 
-    /** On a host, the number of the group. A group that takes over the name has a slightly higher one. */
+    /**
+     * The {@link io.github.reactiveraft.api.host.GroupId#number number} of the group if it runs on a host; otherwise
+     * empty. A later group with the same name has a slightly higher number.
+     */
     default OptionalLong groupNumber() {
         return OptionalLong.empty();
     }
 
-    /** Whether the node is part of a bootstrap that has not ended: it may know a leader, but cannot tell its id yet. */
+    /**
+     * Whether the node's cluster is still being bootstrapped. The node may then know a leader, but not yet the
+     * cluster's id.
+     */
     default boolean isBootstrapping() {
         return false;
     }
@@ -114,7 +125,7 @@ public interface ClientGateway {
         return Mono.error(ClientGateway::withoutMembers);
     }
 
-    /** Changes the members, and tells the steps from now on. A repeated call joins the change that is under way. */
+    /** Changes the members, and emits the steps from now on. A repeated call joins the change that is under way. */
     default Flux<MemberStep> members(Members wanted) {
         return Flux.error(ClientGateway::withoutMembers);
     }
@@ -134,20 +145,26 @@ public interface ClientGateway {
         return Mono.error(ClientGateway::withoutMembers);
     }
 
-    /** What is wrong, as far as this node knows; it knows most after {@link #cluster}. */
+    /**
+     * Explains what is wrong, as far as this node knows. The diagnosis is most complete right after a call of
+     * {@link #cluster}.
+     */
     default Mono<Diagnosis> diagnose() {
         return Mono.error(ClientGateway::withoutMembers);
     }
 
     /**
-     * The members that this node knows, now and at every change, so that clients find those that are added later.
-     * Empty, the default, if it tells none.
+     * The members that this node knows, now and at every change, so that clients find those that are added later. The
+     * default emits nothing.
      */
     default Flux<Members> knownMembers() {
         return Flux.empty();
     }
 
-    /** Makes this voter the leader, or any other one if it is null; answers when that leads. */
+    /**
+     * Transfers the leadership to the given voter, or to any other voter if it is null. Emits the new leader once it
+     * has taken over.
+     */
     default Mono<NodeId> transferLeadership(@Nullable NodeId voter) {
         return Mono.error(ClientGateway::withoutOperators);
     }
@@ -162,7 +179,7 @@ public interface ClientGateway {
         return Flux.error(ClientGateway::withoutOperators);
     }
 
-    /** Like {@link #backup}, but of what this member has applied, without asking a leader. */
+    /** Streams a backup of what the given member has applied, like {@link #backup} but without asking a leader. */
     default Flux<Bytes> unsafeLocalBackup(NodeId member) {
         return Flux.error(ClientGateway::withoutOperators);
     }

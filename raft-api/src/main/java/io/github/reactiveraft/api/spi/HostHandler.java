@@ -9,16 +9,16 @@ import org.jspecify.annotations.Nullable;
 public interface HostHandler extends RequestHandler {
     /** A running replica, as other members reach it. */
     interface Route {
-        /** What its requests and answers name. */
+        /** The cluster, group and sender that identify this replica in its requests and answers. */
         LocalNode local();
 
-        /** Answers its requests. */
+        /** The handler that answers the requests for this replica. */
         RequestHandler handler();
     }
 
     /**
-     * The replica for a member's request. If it is null, the transport refuses the request with the reason
-     * {@code GROUP}.
+     * Returns the local replica that is to receive another member's request. If it is null, the transport refuses the
+     * request with the reason {@code GROUP}.
      *
      * @param group the {@link LocalNode#group} of the sender
      */

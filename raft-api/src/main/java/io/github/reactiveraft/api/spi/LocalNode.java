@@ -5,7 +5,7 @@ import io.github.reactiveraft.api.model.Sender;
 /**
  * The node that a transport serves: named in every message it sends, and compared with every one it receives. The
  * limits apply to what the node sends and to what it takes from clients. Members may have different limits, so from
- * other members a node takes all that {@link io.github.reactiveraft.api.RaftLimits} can allow.
+ * other members a node accepts the largest sizes that {@link io.github.reactiveraft.api.RaftLimits} can allow.
  *
  * @param cluster the cluster's name
  * @param group the consensus group's name

@@ -20,7 +20,7 @@ public interface LogStorage {
      * Locks the data, reads it, or creates it if there is none. An incomplete write at the end, as a power cut leaves
      * it, is dropped: it was never acknowledged.
      *
-     * <p>If other damage has cost entries, the log ends before the first lost one, and {@link Recovered#lastKnown}
+     * <p>If other damage has destroyed entries, the log ends before the first lost one, and {@link Recovered#lastKnown}
      * names the last entry that it had, or a later one, at every open until the log reaches that far again. Damage that
      * the other members cannot repair is refused, with file and offset. The opening is counted on disk before this
      * returns, see {@link io.github.reactiveraft.api.model.Incarnation}.
@@ -31,9 +31,9 @@ public interface LogStorage {
     Recovered open(StorageIdentity identity);
 
     /**
-     * Performs the writes in order and makes them durable: once this returns, all of them survive a power cut. After an
-     * earlier power cut, the first of them may be there (and a part of the next one's entries), but never a later one
-     * without those before it.
+     * Performs the writes in order and makes them durable: once this returns, all of them survive a power cut. If the
+     * power fails before that, only a prefix of the writes may survive, possibly with some entries of the next write. A
+     * write never survives without all those before it.
      *
      * @throws StorageException {@link StorageException.Reason#FULL} if there is no room for all of them: nothing was
      *     changed, and the same writes may be repeated; after any other reason, only {@link #close} may follow
@@ -49,8 +49,8 @@ public interface LogStorage {
     default void prepareAhead() {}
 
     /**
-     * Reads entries from an index on, as many as fit into {@code maxBytes} but at least one; fewer than fit are
-     * allowed.
+     * Reads entries from an index on, as many as fit into {@code maxBytes} but at least one. An implementation may
+     * return fewer than would fit.
      *
      * @throws IllegalArgumentException if the log does not have the index (any more)
      * @throws StorageException if they cannot be read or are damaged
@@ -58,8 +58,8 @@ public interface LogStorage {
     EntryBatch read(long fromIndex, int maxBytes);
 
     /**
-     * Reads entries that were found after damage, like {@link #read}. Empty once they are deleted, which any write may
-     * do.
+     * Reads entries that follow a damaged part of the log, like {@link #read}. Any write may delete them; this method
+     * then returns an empty batch.
      *
      * @param run one of {@link Recovered#stranded}
      * @param fromIndex an index in that run
@@ -78,15 +78,15 @@ public interface LogStorage {
     void supersede();
 
     /**
-     * Durably records that a leader has replaced the entries that damage had cost: the next {@link #open} no longer
-     * reports them as lost, unless there is new damage.
+     * Durably records that a leader has replaced the entries that damage had destroyed: the next {@link #open} no
+     * longer reports them as lost, unless there is new damage.
      *
      * @throws StorageException if it cannot be made durable; only {@link #close} may follow
      */
     default void settled() {}
 
     /**
-     * Durably records that the state which this data gives differs from that of the majority. No later {@link #open}
+     * Durably records that the state built from this data differs from that of the majority. No later {@link #open}
      * succeeds until an operator has repaired it. By default it does nothing, so a restart serves the wrong state until
      * the next comparison.
      *
@@ -109,7 +109,8 @@ public interface LogStorage {
     void close();
 
     /**
-     * The group has become idle, so buffers can be freed until they are needed again. It may be called after the close.
+     * Frees buffers until they are needed again. It is called when the group has become idle, possibly after
+     * {@link #close}.
      */
     default void releaseBuffers() {}
 }

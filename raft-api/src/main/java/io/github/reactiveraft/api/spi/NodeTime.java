@@ -6,6 +6,9 @@ public interface NodeTime {
     /** Monotonic nanoseconds from an arbitrary origin: for durations, never for dates. */
     long nanos();
 
-    /** Milliseconds since the epoch by the wall clock, which may jump: only to align the log's time with it. */
+    /**
+     * Milliseconds since the epoch by the wall clock, which may jump. It is used only to align the log time with the
+     * wall clock.
+     */
     long wallMillis();
 }

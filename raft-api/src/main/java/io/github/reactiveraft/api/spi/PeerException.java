@@ -9,7 +9,11 @@ public final class PeerException extends RuntimeException {
 
     private final boolean maybeDelivered;
 
-    /** @param maybeDelivered false only if it is certain that the request never left this node */
+    /**
+     * Creates the exception for a call that got no answer.
+     *
+     * @param maybeDelivered false only if it is certain that the request never left this node
+     */
     public PeerException(String message, boolean maybeDelivered, @Nullable Throwable cause) {
         super(message, cause);
         this.maybeDelivered = maybeDelivered;

@@ -16,7 +16,7 @@ public interface RaftPeer {
     /** The peer's name. */
     NodeId id();
 
-    /** The peer's address, for people to read. */
+    /** The peer's address, for display. */
     String address();
 
     /**
@@ -27,9 +27,9 @@ public interface RaftPeer {
      * limit: the caller sets one. After cancelling, the peer may still get the request. A
      * {@link io.github.reactiveraft.api.model.RaftResponse.Refused} is an answer, not an error.
      *
-     * <p>Nodes tell people what is wrong by the exception's causes: {@link java.net.UnknownHostException}, an
-     * {@code SSLException}, {@link java.net.ProtocolException} if something listens that is no member, or any other
-     * with a message for people.
+     * <p>A node derives its diagnosis from the exception's causes: {@link java.net.UnknownHostException}, an
+     * {@code SSLException}, {@link java.net.ProtocolException} if something listens that is not a member, or any other
+     * with a human-readable message.
      */
     Mono<PeerReply> call(RaftRequest request);
 

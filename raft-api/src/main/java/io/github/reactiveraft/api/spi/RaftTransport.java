@@ -16,10 +16,12 @@ import reactor.core.scheduler.Scheduler;
 public interface RaftTransport {
 
     /**
-     * The thread of all this transport's connections, if there is only one. The node then runs on it, too, so that a
-     * request changes threads only for the disk. It must never be blocked, and ends with {@link #stop}. Null, the
-     * default, if there is no such thread. Called before each attempt to {@link #start}: a transport that has never
-     * listened should be usable again from here on, so that a failed start of a node can be retried.
+     * Returns the scheduler of the thread that runs all this transport's connections, if there is only one such thread.
+     * The node then runs on it, too, so that a request changes threads only for the disk. It must never be blocked, and
+     * ends with {@link #stop}. Null, the default, if there is no such thread.
+     *
+     * <p>This method is called before each attempt to {@link #start}. It should make a transport that has never
+     * listened usable again, so that a failed start of a node can be retried.
      *
      * @param self the node that will be started
      */
@@ -38,16 +40,16 @@ public interface RaftTransport {
 
     /**
      * Starts to listen; completes once requests of peers are answered. If that fails (port in use, bad address), the
-     * message is for people, and nothing stays open. Lazy.
+     * error has a human-readable message, and nothing stays open. Nothing happens before a subscription.
      */
     Mono<Void> start(LocalNode local, RequestHandler handler);
 
-    /** The address on which this node listens, for people to read. */
+    /** The address on which this node listens, for display. */
     String address();
 
     /**
-     * The member with this id, the same object until {@link #forget}. Usable after {@link #start}; connects when first
-     * needed.
+     * Returns the peer that sends requests to the given member. It is the same object until {@link #forget} is called.
+     * Usable after {@link #start}; connects when first needed.
      *
      * @throws IllegalArgumentException if the transport has no address for it
      */
@@ -62,26 +64,29 @@ public interface RaftTransport {
     }
 
     /**
-     * Tells another address of a node: it has moved, or the members were changed. It is used when those that were known
-     * before do not work. Usable after {@link #start}. Does nothing, the default, in transports that know all addresses
-     * by themselves.
+     * Adds an address for a node, because the node has moved or the members were changed. The transport uses it when
+     * the addresses that it already knows do not work. Usable after {@link #start}. The default does nothing, which
+     * suits transports that know all addresses by themselves.
      *
-     * @param address as {@link #peer} would describe it
-     * @throws IllegalArgumentException if this is no address
+     * @param address the address, in the format of {@link RaftPeer#address}
+     * @throws IllegalArgumentException if the address is malformed
      */
     default void locate(NodeId id, String address) {}
 
     /**
-     * Like {@link #locate}, but closes the connection to the node and tries this address first. Calls under way may
-     * fail.
+     * Adds an address for a node like {@link #locate}, but closes the connection to the node and tries this address
+     * first. Calls under way may fail.
      *
-     * @throws IllegalArgumentException if this is no address
+     * @throws IllegalArgumentException if the address is malformed
      */
     default void prefer(NodeId id, String address) {
         locate(id, address);
     }
 
-    /** A node is no member any more: its connection, and the addresses that {@link #locate} has told, can go. */
+    /**
+     * Called when a node is no longer a member. The transport can close its connection, and discard the addresses from
+     * {@link #locate}.
+     */
     default void forget(NodeId id) {}
 
     /**
@@ -94,8 +99,9 @@ public interface RaftTransport {
     }
 
     /**
-     * What keeps failing in the background, for {@link io.github.reactiveraft.api.RaftNode#monitor}. Empty by default.
-     * From any thread, also before the start; must not block.
+     * Describes a background task of the transport that keeps failing, for
+     * {@link io.github.reactiveraft.api.RaftNode#monitor}. The default returns empty. It is called on any thread, even
+     * before the start, and must not block.
      */
     default Optional<String> problem() {
         return Optional.empty();
@@ -110,7 +116,7 @@ public interface RaftTransport {
     }
 
     /**
-     * Stops to listen and closes every connection, accepted ones included; pending calls fail. Completes when all is
+     * Stops listening and closes every connection, accepted ones included; pending calls fail. Completes when all is
      * closed. Never fails; idempotent, and allowed before {@link #start}.
      */
     Mono<Void> stop();

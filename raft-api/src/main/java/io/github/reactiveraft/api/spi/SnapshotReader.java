@@ -9,14 +9,15 @@ import io.github.reactiveraft.api.model.SnapshotMeta;
  */
 public interface SnapshotReader {
 
-    /** The last entry and the time of its state. */
+    /** The snapshot's last entry, log time and members. */
     SnapshotMeta meta();
 
-    /** The length of its image. */
+    /** The length in bytes of the snapshot's image, which is its stored form. */
     long byteCount();
 
     /**
-     * A chunk of its image as it is stored, unchecked: the receiver checks it.
+     * Reads a chunk of the snapshot as it is stored, to send it to another member. Checksums are not verified here,
+     * because the receiver does that.
      *
      * @param offset 0 to the image's length
      * @param maxBytes the most bytes to return, from 1
@@ -25,8 +26,8 @@ public interface SnapshotReader {
     Bytes image(long offset, int maxBytes);
 
     /**
-     * The next chunk of the state, checked, up to 64 KiB long; chunks differ from those that were written. Empty at the
-     * end, once the checksum of the whole snapshot is verified, too.
+     * Reads and verifies the next chunk of the state, of up to 64 KiB. The chunks are not cut as they were written.
+     * Returns no bytes at the end, once the checksum of the whole snapshot is verified, too.
      *
      * @throws StorageException {@link StorageException.Reason#CORRUPT} if the snapshot is damaged
      */

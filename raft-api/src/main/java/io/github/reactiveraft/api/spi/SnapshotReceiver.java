@@ -2,7 +2,10 @@ package io.github.reactiveraft.api.spi;
 
 import io.github.reactiveraft.api.model.Bytes;
 
-/** Stages an image that another member sends. {@link SnapshotStorage} describes threads and failures. */
+/**
+ * Stores a snapshot that another member sends, until it can be adopted. {@link SnapshotStorage} describes threads and
+ * failures.
+ */
 public interface SnapshotReceiver {
 
     /** How many bytes of the image are here: the offset of the next chunk. */

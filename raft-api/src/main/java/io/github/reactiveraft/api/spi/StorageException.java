@@ -9,7 +9,7 @@ public final class StorageException extends RuntimeException {
 
     private final Reason reason;
 
-    /** What went wrong, for programs. */
+    /** The kind of failure, as a constant that code can test. */
     public enum Reason {
         /** Another process, or another node of this one, has the directory open. */
         IN_USE,
@@ -35,7 +35,7 @@ public final class StorageException extends RuntimeException {
         this.reason = reason;
     }
 
-    /** What went wrong, for programs. */
+    /** The kind of failure, as a constant that code can test. */
     public Reason reason() {
         return reason;
     }

@@ -16,12 +16,12 @@ import org.jspecify.annotations.Nullable;
 public record TopicEvent<T>(
         WatchPosition position, @Nullable Change<T> change) {
 
-    /** A change of the topic. */
+    /** Creates an event that carries a change of the topic. */
     public static <T> TopicEvent<T> of(Change<T> change) {
         return new TopicEvent<>(change.position(), change);
     }
 
-    /** All changes of the topic up to this position were sent. */
+    /** Creates a bookmark, which says that all changes of the topic up to this position were sent. */
     public static <T> TopicEvent<T> bookmark(WatchPosition position) {
         return new TopicEvent<>(position, null);
     }
