@@ -1,4 +1,16 @@
-/** Services of typed commands and queries over replicated, sorted tables. */
+/**
+ * Replicated services that keep their state in sorted tables. You declare the tables and write a handler for each
+ * command and query; the library provides transactions, serialization and snapshots. Begin with these types:
+ *
+ * <ul>
+ *   <li>{@link io.github.reactiveraft.tables.Service} defines a service. Its description has an example.
+ *   <li>{@link io.github.reactiveraft.tables.Table} declares a table and its indexes.
+ *   <li>{@link io.github.reactiveraft.tables.Transaction} lets the handler of a command read and write tables.
+ *   <li>{@link io.github.reactiveraft.tables.View} lets the handler of a query read them.
+ *   <li>{@link io.github.reactiveraft.tables.ServiceClient} submits commands, runs queries and follows changes.
+ *   <li>{@link io.github.reactiveraft.tables.Refusal} is what a handler throws to refuse a request.
+ * </ul>
+ */
 @SuppressWarnings("module")
 open module io.github.reactiveraft.tables {
     requires transitive io.github.reactiveraft.api;

@@ -7,8 +7,9 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * The value of a record's field where the JSON has none, such as in rows that were written before the field was added.
- * A field with this value is left out of the JSON, so a default cannot be changed later.
+ * Gives a record's field a default value, which is used when the field is missing from the JSON, as in rows that were
+ * written before the field was added. A field with this value is left out of the JSON, so a default cannot be changed
+ * later.
  *
  * <pre>{@code
  * record Seat(String customer, @Default("0") int price, @Default("[]") List<String> extras) {}

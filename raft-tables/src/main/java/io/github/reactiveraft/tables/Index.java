@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * A secondary index, from {@link Table#index}. A {@link Range} over it gives values of its fields. Rows with equal
- * fields are in the order of their keys.
+ * A secondary index, from {@link Table#index}. A {@link Range} over it selects rows by the values of the indexed
+ * fields. Rows with equal fields are in the order of their keys.
  *
  * @param <K> the keys of the table
  * @param <V> its values
@@ -25,14 +25,17 @@ public final class Index<K, V> implements RowSource<K, V> {
         this.isUnique = isUnique;
     }
 
+    /** The table whose rows this index sorts. */
     public Table<K, V> table() {
         return table;
     }
 
+    /** The names of the indexed fields, in the order in which they are compared. */
     public List<String> fields() {
         return fields;
     }
 
+    /** Whether this index refuses duplicates; see {@link Table#uniqueIndex}. */
     public boolean isUnique() {
         return isUnique;
     }

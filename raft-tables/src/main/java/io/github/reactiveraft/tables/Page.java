@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Some rows of a range, from {@link View#page}. A page can be a result.
+ * One page of the rows of a range, from {@link View#page}. A handler can return it as its result.
  *
- * @param next the cursor for {@link Range#after}; empty on the last page
+ * @param next the cursor to pass to {@link Range#after} for the next page; empty on the last page
  * @param <K> keys
  * @param <V> values
  */

@@ -14,42 +14,49 @@ import java.util.Optional;
  * Range.all().startingWith("ham").descending()  // the shows whose names begin with "ham", backwards
  * }</pre>
  *
- * <p>Bounds give the parts that follow the prefix, and each one narrows the range. A whole key may stand for all its
- * parts. A part of the wrong type causes an {@link IllegalArgumentException} when the range is used. Applications do
- * not implement this interface.
+ * <p>The <em>parts</em> of a key are its fields in order, here the show and the seat. The bounds {@link #from},
+ * {@link #before} and {@link #upTo} apply to the parts that follow the prefix, and each one narrows the range. You can
+ * pass a whole key instead of listing its parts. A part of the wrong type causes an {@link IllegalArgumentException}
+ * when the range is used. Applications do not implement this interface.
  */
 public interface Range {
 
-    /** Every row. */
+    /** Selects every row. */
     static Range all() {
         return prefix();
     }
 
-    /** The rows whose first parts are equal to these. To match the start of a string, use {@link #startingWith}. */
+    /**
+     * Selects the rows whose key or index fields begin with the given values. To match the start of a string, use
+     * {@link #startingWith}.
+     */
     static Range prefix(Object... parts) {
         return new ImmutableRange(new RangeSpec(List.of(parts), List.of(), null, false));
     }
 
-    /** Only rows from these parts on, inclusive. */
+    /** Returns this range with an inclusive lower bound for the fields that follow the prefix. */
     Range from(Object... parts);
 
-    /** Only rows before these parts, exclusive. */
+    /** Returns this range with an exclusive upper bound for the fields that follow the prefix. */
     Range before(Object... parts);
 
-    /** Only rows up to these parts, inclusive. */
+    /** Returns this range with an inclusive upper bound for the fields that follow the prefix. */
     Range upTo(Object... parts);
 
-    /** Only rows in which the part after the prefix is a string that begins with this text. */
+    /**
+     * Narrows this range to the rows in which the first field after the prefix is a string that begins with the given
+     * text.
+     */
     Range startingWith(String text);
 
     /**
-     * Only the rows that follow a {@link Page}. A text that is no cursor of the same table or index, prefix and
-     * direction ends the handler with a {@link Refusal}.
+     * Narrows this range to the rows that follow a {@link Page}. If the cursor is malformed, or comes from another
+     * table, index, prefix or direction, the handler that uses the range ends with a {@link Refusal}.
      *
      * @param cursor the page's {@link Page#next}; empty for the first page
      */
     Range after(Optional<String> cursor);
 
-    /** The same rows, from the last to the first. */
+    /** Returns this range in descending order. */
     Range descending();
 }

@@ -26,7 +26,7 @@ public final class Refusal extends RuntimeException {
     /** Null in a caller, which gets only the JSON. */
     private final transient @Nullable Record reason;
 
-    /** The reason of {@link Refusal#Refusal(String)}. */
+    /** The reason of a refusal that was created from a plain text, with {@link Refusal#Refusal(String)}. */
     @StoredAs("raft-Message")
     public record Message(String text) {}
 
@@ -36,7 +36,8 @@ public final class Refusal extends RuntimeException {
 
     /**
      * The reason if a command would make the state larger than the {@link ServiceBuilder#quota quota}, or if it does
-     * not fit into the memory budget of a member. The {@link #json} then has a {@code remedy} too.
+     * not fit into the memory budget of a member. In the second case, the refusal's {@link #json} also has a field
+     * {@code remedy}, which says what to do.
      */
     @StoredAs("raft-QuotaExceeded")
     public record QuotaExceeded(long quotaBytes) {}
@@ -45,12 +46,16 @@ public final class Refusal extends RuntimeException {
     @StoredAs("raft-KeyReused")
     public record KeyReused() {}
 
-    /** @param reason of a type that the service {@link ServiceBuilder#refusal declares} */
+    /**
+     * Creates a refusal with a record as its reason.
+     *
+     * @param reason a record of a type that the service {@link ServiceBuilder#refusal declares}
+     */
     public Refusal(Record reason) {
         this(TypeMapper.of(reason.getClass()), reason);
     }
 
-    /** A refusal whose reason is a {@link Message}. */
+    /** Creates a refusal with a plain text. Its reason is a {@link Message}. */
     public Refusal(String text) {
         this(new Message(text));
     }
@@ -66,12 +71,12 @@ public final class Refusal extends RuntimeException {
         this.reason = reason;
     }
 
-    /** A refusal as it arrives in a caller, from its {@link #type} and its {@link #json}. */
+    /** Recreates a refusal from its {@link #type} and its {@link #json}, as a client does when it receives one. */
     public static Refusal of(String type, String json) {
         return new Refusal(type, json, null);
     }
 
-    /** The reason if it is of this record type, or of one that implements this sealed interface. */
+    /** Returns the reason if it has the given type, which is a record or a sealed interface; otherwise empty. */
     public <T> Optional<T> reason(Class<T> wanted) {
         if (reason != null) {
             return Optional.of(reason).filter(wanted::isInstance).map(wanted::cast);

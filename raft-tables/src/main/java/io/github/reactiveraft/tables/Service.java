@@ -26,7 +26,8 @@ import reactor.core.scheduler.Scheduler;
  *
  * static final Service TALLY = Service.named("tally")
  *         .table(TOTALS)
- *         .command(Add.class, (add, tx) -> tx.put(TOTALS, add.name(), tx.get(TOTALS, add.name()).orElse(0L) + add.delta()))
+ *         .command(Add.class, (add, tx) ->
+ *                 tx.put(TOTALS, add.name(), tx.get(TOTALS, add.name()).orElse(0L) + add.delta()))
  *         .build();
  * }</pre>
  */
@@ -38,24 +39,29 @@ public final class Service {
         this.definition = definition;
     }
 
-    /** The name is stored with the data, so that no other service starts on it. */
+    /**
+     * Starts to build a service with the given name. The name is stored with the data, so that no other service starts
+     * on it.
+     */
     public static ServiceBuilder named(String name) {
         return new ServiceBuilder(name);
     }
 
+    /** The name that was passed to {@link #named}. */
     public String name() {
         return definition.name();
     }
 
     /**
-     * A new, empty state machine. Each start of a node needs its own. It takes the keys of all shards, as in a test.
+     * Creates an empty state machine that runs this service on a node. Each start of a node needs a new one. If the
+     * service has shards, this state machine accepts the keys of all of them, which is useful in tests.
      */
     public StateMachine<ServiceMessage, ServiceMessage, ServiceMessage> machine() {
         return new ServiceMachine(definition, CommandReplay::apply);
     }
 
     /**
-     * A new, empty state machine for a replica on a host. It refuses the keys and the data of other shards.
+     * Creates an empty state machine for a replica on a host. It refuses the keys and the data of other shards.
      *
      * @throws IllegalArgumentException if the group was created with another number of shards
      */
@@ -74,7 +80,8 @@ public final class Service {
     }
 
     /**
-     * The shard, from 0, that has this value of a shard key. It is the same in all releases.
+     * Returns the number of the shard, from 0, that owns the given value of a shard key. The mapping is the same in all
+     * releases.
      *
      * @throws IllegalArgumentException if the value cannot be a key
      */
@@ -83,7 +90,9 @@ public final class Service {
     }
 
     /**
-     * The groups to create on hosts. Both their name and their kind are the service's name.
+     * Describes the groups that run this service on hosts, for
+     * {@link io.github.reactiveraft.api.host.HostAdmin#createGroup}. The service's name is used as both their name and
+     * their kind.
      *
      * @throws IllegalArgumentException if no group can have that name; see {@link GroupSpec#requireName}
      */
@@ -91,25 +100,35 @@ public final class Service {
         return groupSpec(name());
     }
 
-    /** Like {@link #groupSpec()}, for an instance of the service with a name of its own, such as a tenant's. */
+    /**
+     * Describes the groups of a separately named instance of this service, such as one for each tenant. Their kind is
+     * the service's name; see {@link #groupSpec()}.
+     */
     public GroupSpec groupSpec(String name) {
         return GroupSpec.of(name, name()).withShards(shards());
     }
 
     /**
-     * A client of the groups of {@link #groupSpec()}. Keep it: it has a session with each until it is
-     * {@link ServiceClient#close closed}, or the hosts' client is.
+     * Creates a client for this service on hosts, whose groups were created from {@link #groupSpec()}. Reuse the
+     * client: it keeps a session with each shard until you {@link ServiceClient#close close} it or the given
+     * {@link HostClient}.
      */
     public ServiceClient client(HostClient hosts) {
         return client(hosts, name());
     }
 
-    /** A client of the groups of {@link #groupSpec(String)}. */
+    /**
+     * Creates a client for the instance of this service that was created from {@link #groupSpec(String)} with the given
+     * name.
+     */
     public ServiceClient client(HostClient hosts, String name) {
         return client(hosts, name, ServiceClient.defaultTimers());
     }
 
-    /** A client that measures pauses and leases on this scheduler, such as that of a simulation. */
+    /**
+     * Creates a client for a named instance of this service, and times its retry delays and leases on the given
+     * scheduler, such as that of a simulation.
+     */
     public ServiceClient client(HostClient hosts, String name, Scheduler timers) {
         List<String> groups = groupSpec(name).groupNames();
         List<Calls> calls = IntStream.range(0, shards())
@@ -122,8 +141,8 @@ public final class Service {
     }
 
     /**
-     * The elements of this release's schema with their descriptions, such as {@code Seat.price} and {@code int}. The
-     * {@link ServiceBuilder#retire retired} ones are left out.
+     * Returns the schema that this service declares, as a map from the name of each element to its description, such as
+     * from {@code Seat.price} to {@code int}. The {@link ServiceBuilder#retire retired} ones are left out.
      */
     public SortedMap<String, String> schema() {
         return definition.wanted();

@@ -19,8 +19,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The handler of a command runs on the leader, and the log holds what it has written. So it may use a clock, random
  * numbers and configuration, and any release may change it. It must keep all state in tables and have no side effects,
- * because it may run more than once for a command, of which only one run counts. Commands run one at a time, so a
- * handler should not wait for anything. The same goes for queries.
+ * because it may run more than once for a command, although only one run takes effect. Commands run one at a time, so a
+ * handler should not wait for anything. The handler of a query should not wait either.
  */
 public final class ServiceBuilder {
 
@@ -75,8 +75,8 @@ public final class ServiceBuilder {
 
     /**
      * Spreads the service over 1 to 1,024 groups on hosts; see {@code docs/develop/shards.md}. The number can never be
-     * changed. {@link #build} then demands a {@link #shardKey} for each command, and that or a {@link #merge} for each
-     * query that does not return a {@link Page}.
+     * changed. {@link #build} then requires a {@link #shardKey} for each command, and either a shard key or a
+     * {@link #merge} for each query that does not return a {@link Page}.
      */
     public ServiceBuilder shards(int count) {
         declarations.sharding().declareCount(count);
@@ -85,7 +85,7 @@ public final class ServiceBuilder {
 
     /**
      * Names the field whose value selects the shard. A command's shard key is part of the schema, so a release that
-     * changes it refuses to start. It is checked by {@link #build}.
+     * changes it refuses to start. The field is checked by {@link #build}.
      *
      * @param type a command or a query, or an interface that some of them implement
      * @param field the stored name of a required field whose type can be a table's key, or a path like
@@ -98,15 +98,18 @@ public final class ServiceBuilder {
 
     /**
      * Declares that a table's whole key selects the shard of its row. A handler then fails if it uses a row of another
-     * shard, and {@link #build} refuses a unique index that could not be unique. If one table has a shard key, each
-     * needs one or {@link #shardLocal}. Any release may add these declarations; they move no rows.
+     * shard, and {@link #build} refuses a unique index that could have duplicates in different shards. If one table has
+     * a shard key, each needs one or {@link #shardLocal}. Any release may add these declarations; they move no rows.
      */
     public ServiceBuilder shardKey(Table<?, ?> table) {
         declarations.sharding().tables().declareKey(table, null);
         return table(table);
     }
 
-    /** Like {@link #shardKey(Table)}, for one field of a key that is a record. */
+    /**
+     * Declares that one field of a table's key, which must be a record, selects the shard of each row. The rules of
+     * {@link #shardKey(Table)} apply.
+     */
     public ServiceBuilder shardKey(Table<?, ?> table, String field) {
         declarations.sharding().tables().declareKey(table, Objects.requireNonNull(field, "field"));
         return table(table);
@@ -114,7 +117,7 @@ public final class ServiceBuilder {
 
     /**
      * Declares that each shard has a table of its own with this name, such as for its totals. Its keys and unique
-     * indexes are unique only within the shard, and nothing is checked.
+     * indexes are unique only within the shard, and any shard may use any key.
      */
     public ServiceBuilder shardLocal(Table<?, ?> table) {
         declarations.sharding().tables().declareLocal(table);
@@ -122,10 +125,11 @@ public final class ServiceBuilder {
     }
 
     /**
-     * Lets {@link Service#client} send a query to all shards. If one of them fails, the read fails.
+     * Declares how to combine the answers of all shards to a query, so that a {@link Service#client} can send it to all
+     * of them. If one of them fails, the read fails.
      *
-     * @param merge gets the query, and the answers that are not null in the order of the shards. It runs in the client
-     *     and must not block. What it throws is the read's error
+     * @param merge receives the query and the non-null answers, ordered by shard. It runs in the client and must not
+     *     block. If it throws, the read fails with that exception
      */
     public <Q extends Record & Query<R>, R> ServiceBuilder merge(Class<Q> type, BiFunction<Q, List<R>, R> merge) {
         declarations.sharding().declareMerge(type, merge);
@@ -138,7 +142,10 @@ public final class ServiceBuilder {
         return this;
     }
 
-    /** Declares what {@link Transaction#emit} takes: records, or sealed interfaces of records. */
+    /**
+     * Declares the types of events that handlers may pass to {@link Transaction#emit}: records, or sealed interfaces of
+     * records.
+     */
     public ServiceBuilder event(Class<?>... types) {
         List.of(types).forEach(declarations::event);
         return this;
@@ -151,8 +158,9 @@ public final class ServiceBuilder {
     }
 
     /**
-     * Declares a switch: {@link View#isEnabled} becomes true once all members run a release that declares it. A change
-     * of a handler needs none, unless the old and the new behaviour must never take turns.
+     * Declares a feature flag: {@link View#isEnabled} becomes true once all members run a release that declares it.
+     * During a rolling upgrade, old and new handlers can alternate as the leader changes. You need a flag for a changed
+     * handler only if that is not acceptable.
      */
     public ServiceBuilder feature(String name) {
         declarations.feature(name);
@@ -160,10 +168,11 @@ public final class ServiceBuilder {
     }
 
     /**
-     * Declares a {@link #feature} that first calls a function for each row of a table, to change the row or to move it
-     * to another table. All clients wait until all rows are done, so prefer the method that names the tables. A row for
-     * which the function throws stays as it is, and is listed as failed work. In the table that it reads, the function
-     * may write only the row that it was called for.
+     * Declares a data migration, which calls a function for each row of a table, to change the row or to move it to
+     * another table. It runs once all members declare it, and then enables the {@link #feature} of the same name. All
+     * clients wait until all rows are done, so prefer {@link #migration(String, Table, List, BiConsumer)}. A row for
+     * which the function throws stays as it is, and is listed by the command {@code raft failed}. In the table that it
+     * reads, the function may write only the row that it was called for.
      */
     public <K, V> ServiceBuilder migration(
             String name, Table<K, V> table, BiConsumer<Row<K, V>, Transaction> function) {
@@ -172,9 +181,11 @@ public final class ServiceBuilder {
     }
 
     /**
-     * Declares a migration that holds up only the commands and queries which use its tables or ask for its feature.
+     * Declares a data migration that delays only the commands and queries which use its tables or check its feature. In
+     * all other respects it works like {@link #migration(String, Table, BiConsumer)}.
      *
-     * @param targets the other tables that the function writes. A row for which it writes any other one fails
+     * @param targets the other tables that the function writes. If it writes to any further table, the migration of
+     *     that row fails
      */
     public <K, V> ServiceBuilder migration(
             String name,
@@ -188,8 +199,9 @@ public final class ServiceBuilder {
     }
 
     /**
-     * Replaces a {@link #feature} or a {@link #migration} whose former code is deleted. The release then refuses to
-     * start on data, or to replay a log, from before it.
+     * Declares that a {@link #feature} or a {@link #migration} must already be enabled. Use it in place of that
+     * declaration when you delete the code for the old behaviour. The release then refuses to start on data, or to
+     * replay a log, from before the feature was enabled.
      */
     public ServiceBuilder requireFeature(String name) {
         declarations.requireFeature(name);
@@ -210,8 +222,8 @@ public final class ServiceBuilder {
     /**
      * Limits the size of all rows, timers, undelivered events and idempotency keys; 256 MiB by default. Each counts as
      * its key, its JSON and 120 bytes. A command that would grow the state beyond it is refused with
-     * {@link Refusal.QuotaExceeded}. Commands that remove rows, and those of consumers, may use a reserve beyond it. A
-     * changed quota applies once all members run with it.
+     * {@link Refusal.QuotaExceeded}. Commands that remove rows, and commands that durable consumers submit, may use a
+     * reserve beyond it. A changed quota applies once all members run with it.
      */
     public ServiceBuilder quota(long bytes) {
         declarations.quota(bytes);
@@ -219,9 +231,10 @@ public final class ServiceBuilder {
     }
 
     /**
-     * How long the handler of a command, a query, a timer or a migrated row may run. By default, it may run for a
-     * minute, but only for 5 s without touching a row. After that, it fails with a {@link HandlerException}, its thread
-     * is interrupted, and the requests that have waited for it go on.
+     * Sets how long the handler of a command, a query, a timer or a migrated row may run. By default, it may run for a
+     * minute, but only for 5 s without reading or writing a row; the given timeout replaces both limits. A handler that
+     * exceeds it fails with a {@link HandlerException}, its thread is interrupted, and the requests that were waiting
+     * for it proceed.
      */
     public ServiceBuilder handlerTimeout(Duration timeout) {
         declarations.handlerTimeout(timeout);
@@ -229,8 +242,8 @@ public final class ServiceBuilder {
     }
 
     /**
-     * How long an {@link ServiceClient#submit(Command, String) idempotency key} is kept; 24 hours by default. A change
-     * also applies to the keys that have been kept since feature level 3.
+     * Sets how long an {@link ServiceClient#submit(Command, String) idempotency key} is kept; 24 hours by default. A
+     * change also applies to existing keys, unless they were stored before the cluster reached feature level 3.
      */
     public ServiceBuilder idempotencyKeyRetention(Duration retention) {
         declarations.keyRetention(retention);
@@ -238,15 +251,17 @@ public final class ServiceBuilder {
     }
 
     /**
-     * While any member holds the upgrade, the cluster keeps its schema in force: it takes no new commands, turns on no
-     * features, and neither migrates nor retires anything. A cluster that still logs commands goes on doing so, but a
-     * new one logs writes.
+     * Sets whether this member delays the switch to a new schema. While any member does, the cluster keeps its current
+     * schema: it refuses newly declared types of commands, enables no features, and neither migrates nor retires
+     * anything. An existing cluster that still logs commands instead of their writes goes on doing so, but a new
+     * cluster logs writes.
      */
     public ServiceBuilder holdUpgrade(boolean isHeld) {
         declarations.holdUpgrade(isHeld);
         return this;
     }
 
+    /** Checks the declarations and creates the service. Later calls to this builder do not change that service. */
     public Service build() {
         Definition built = declarations.build();
         built.sharding().tables().warnings().forEach(warning -> LOG.warn("service={} {}", built.name(), warning));

@@ -19,13 +19,13 @@ import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
 
 /**
- * Calls a {@link Service} with records, through a node, a remote client or a simulated cluster. It needs only the
- * records and tables that it is called with. For any thread.
+ * Sends commands and queries to a {@link Service}, through a node, a remote client or a simulated cluster. It needs
+ * only the records and tables that it is called with. It is thread-safe.
  *
  * <p>Everything is lazy, and signals come on the threads of the {@link RaftClient}, so do not block in a subscriber.
  * Errors are {@link Refusal}, {@link HandlerException} and {@link RaftException}.
  *
- * <p>With several {@link #shards}, what the methods say of order and freshness holds for each shard by itself, and
+ * <p>With several {@link #shards}, the guarantees of order and consistency hold only within each shard, and
  * {@link ReadMode#local} needs the client of one {@link #shard}; see {@code docs/develop/shards.md}.
  */
 public final class ServiceClient {
@@ -41,22 +41,28 @@ public final class ServiceClient {
     public interface KeySource {
 
         /**
-         * Called in place of {@link ServiceClient#submit(Command)}, on its caller's thread.
+         * Chooses the idempotency key of a command, and submits the command through {@code send}.
+         * {@link ServiceClient#submit(Command)} delegates to this method, on its caller's thread.
          *
-         * @param shard the same object for all commands of a client that go to one shard, and thus share their keys
+         * @param shard identifies the target shard: it is the same object for all commands of a client that go to one
+         *     shard, and therefore share one namespace of keys
          * @param send submits the command with or without a key. Each call stands for a new command
          */
         <R> Mono<R> submit(Command<R> command, Object shard, Function<Optional<String>, Mono<R>> send);
 
-        /** The source of the client that {@link ServiceClient#named} returns. */
+        /**
+         * Returns the key source for a client that {@link ServiceClient#named} creates. The default returns this
+         * source.
+         */
         default KeySource named(String name) {
             return this;
         }
 
         /**
-         * Wraps each call for which the source chooses no key.
+         * Intercepts each read, and each command that already has an idempotency key. The default returns the call
+         * unchanged.
          *
-         * @param key that of a command; empty for a read
+         * @param key the idempotency key of the command; empty for a read
          */
         default <R> Mono<R> around(Mono<R> call, Optional<String> key) {
             return call;
@@ -102,12 +108,18 @@ public final class ServiceClient {
         return SharedSchedulers.timers();
     }
 
-    /** The caller still owns the node or client, and closes it. */
+    /**
+     * Creates a client that calls a service through the given node or remote client. The caller still owns the node or
+     * client, and closes it.
+     */
     public static ServiceClient of(RaftClient<ServiceMessage, ServiceMessage, ServiceMessage> raft) {
         return of(raft, defaultTimers());
     }
 
-    /** A client that measures pauses and leases on this scheduler, such as that of a simulated cluster. */
+    /**
+     * Creates a client like {@link #of(RaftClient)}, and times its retry delays and leases on the given scheduler, such
+     * as that of a simulated cluster.
+     */
     public static ServiceClient of(RaftClient<ServiceMessage, ServiceMessage, ServiceMessage> raft, Scheduler timers) {
         return new ServiceClient(ShardRouter.of(new Calls(raft, timers, "")));
     }
@@ -120,8 +132,9 @@ public final class ServiceClient {
     }
 
     /**
-     * A client of one shard, which shares this one's session. It merges nothing, its positions and read tokens belong
-     * to that shard, and a request with another shard's key fails with {@link RaftException.Rejected}.
+     * Returns a client for one shard, which shares this client's session. It sends queries only to that shard, its
+     * positions and read tokens belong to that shard, and a request with another shard's key fails with
+     * {@link RaftException.Rejected}.
      *
      * @throws IllegalArgumentException unless the number is from 0 and below {@link #shards}
      */
@@ -130,7 +143,7 @@ public final class ServiceClient {
     }
 
     /**
-     * The {@link #shard} that has this value of a shard key; see {@link Service#shardOf}.
+     * Returns a client for the {@link #shard} that owns the given value of a shard key; see {@link Service#shardOf}.
      *
      * @throws IllegalArgumentException if no shard key has the type of this value
      */
@@ -158,8 +171,9 @@ public final class ServiceClient {
     /**
      * Executes a command once for an idempotency key. A repetition from any process gets the first result, refusal or
      * {@link HandlerException}, until the key {@link ServiceBuilder#idempotencyKeyRetention expires}. Another command
-     * with the same key is refused with {@link Refusal.KeyReused}. A rejection and a full quota are not kept, so the
-     * key can be tried again. A result above 256 KiB fails the command.
+     * with the same key is refused with {@link Refusal.KeyReused}. The errors {@link RaftException.Rejected} and
+     * {@link Refusal.QuotaExceeded} are not stored, so after them you can retry with the same key. A result above 256
+     * KiB fails the command.
      *
      * <p>A key that begins with a {@link Delivery#id} is kept for as long as its event can be delivered again. A
      * {@link HandlerException} is not kept for it, so that the event gets through once the handler is fixed.
@@ -177,18 +191,18 @@ public final class ServiceClient {
     }
 
     /**
-     * A client for one attempt at one request. Each of its commands gets an {@link #submit(Command, String) idempotency
-     * key}, on any thread: this key, and the number of the command. So a repetition with a new such client runs nothing
-     * twice.
+     * Returns a client that makes a request of several commands safe to retry. Each of its commands, on any thread,
+     * gets an {@link #submit(Command, String) idempotency key} made of the given key and a sequence number. Create a
+     * new client with the same key for each attempt at the request; no command is then executed twice.
      *
      * <pre>{@code
      * ServiceClient once = bank.withIdempotencyKey(user + "/" + requestId);
      * return once.submit(new Fee(user)).flatMap(fee -> once.submit(new Pay(user, 100)));
      * }</pre>
      *
-     * <p>The commands for one shard are sent one after the other. A repetition that has other commands, or another
-     * order, is refused with {@link Refusal.KeyReused}. Use {@link #named} for commands that run concurrently or only
-     * sometimes.
+     * <p>The commands for one shard are sent one after the other. A retry that sends other commands, or sends them in
+     * another order, is refused with {@link Refusal.KeyReused}. Use {@link #named} for commands that run concurrently
+     * or only sometimes.
      *
      * @throws IllegalArgumentException unless the key has 1 to 200 characters
      */
@@ -201,9 +215,10 @@ public final class ServiceClient {
     }
 
     /**
-     * A client for one part of a request {@link #withIdempotencyKey with a key}. Its commands are numbered apart from
-     * those of other names, so the parts may run in any order. Without a key, the name has no effect. Name a part by
-     * its position or purpose, not by its content, so that a changed content is refused.
+     * Returns a client for one named part of a request that has an {@link #withIdempotencyKey idempotency key}. Its
+     * commands are numbered separately from those of other names, so the parts may run in any order. Without a key, the
+     * name has no effect. Name a part by its position or purpose, not by its content, so that a retry with different
+     * content is refused.
      *
      * <pre>{@code
      * Flux.range(0, items.size()).flatMap(i -> once.named("item " + i).submit(new Reserve(items.get(i))))
@@ -214,33 +229,39 @@ public final class ServiceClient {
         return keys == null ? this : new ServiceClient(router, keys.named(name));
     }
 
-    /** A client that shares this one's session, and lets the source choose the key of each command that has none. */
+    /**
+     * Returns a client that asks the given source for the idempotency key of each command that has none. It shares this
+     * client's session.
+     */
     public ServiceClient withKeysFrom(KeySource source) {
         return new ServiceClient(router, Objects.requireNonNull(source, "source"));
     }
 
     /**
-     * A client that takes keys from nowhere. Use it for background work, so that Spring does not count its commands to
-     * any request.
+     * Returns a client that does not add idempotency keys to its commands. Use it for background work, so that Spring
+     * does not treat its commands as part of a web request.
      */
     public ServiceClient detached() {
         return new ServiceClient(router);
     }
 
-    /** A linearizable read. */
+    /**
+     * Runs a query on a state that includes every command acknowledged before the read began; see
+     * {@link ReadMode#LINEARIZABLE}.
+     */
     public <R> Mono<R> read(Query<R> query) {
         return read(query, ReadMode.LINEARIZABLE);
     }
 
-    /** Reads a state that is as fresh as the mode demands. Each subscription reads anew. */
+    /** Runs a query with the given consistency level. Each subscription reads anew. */
     public <R> Mono<R> read(Query<R> query, ReadMode mode) {
         return guarded(router.read(query, mode), null);
     }
 
     /**
-     * The current rows of a range, and then each change of them, in order. It waits while the cluster is unavailable.
-     * If it has missed changes, for example because its subscriber is too slow, it starts again with
-     * {@link Update.Kind#RESET}.
+     * Runs a live query: emits the current rows of a range, and then each change to them, in order. It waits while the
+     * cluster is unavailable. If it has missed changes, for example because its subscriber is too slow, it starts again
+     * with {@link Update.Kind#RESET}.
      *
      * @return never completes; fails with {@link RaftException.Closed} when the node or client is closed
      */
@@ -249,7 +270,7 @@ public final class ServiceClient {
     }
 
     /**
-     * Like {@link #follow(Table, Range)}, but continues after an earlier update if it can.
+     * Follows the rows of a range like {@link #follow(Table, Range)}, but resumes after an earlier update if it can.
      *
      * @param position from {@link Update#position}. If it is null, malformed, too old, or of another range or cluster,
      *     the stream begins with {@link Update.Kind#RESET}
@@ -258,18 +279,24 @@ public final class ServiceClient {
         return UserCodeGuard.around(Flux.defer(() -> router.follow(table, range, position)));
     }
 
-    /** The events of a {@link ServiceBuilder#event declared type} from now on; see {@link #events(Class, String)}. */
+    /**
+     * Emits the events of a {@link ServiceBuilder#event declared type} from now on; see {@link #events(Class, String)}.
+     */
     public <E> Flux<Event<E>> events(Class<E> type) {
         return events(type, null);
     }
 
-    /** The position after the latest event of a type. A subscription from there misses none that is emitted later. */
+    /**
+     * Emits the position after the latest event of a type. If you pass it to {@link #events(Class, String)}, that
+     * stream misses no event that is emitted later.
+     */
     public Mono<String> eventPosition(Class<?> type) {
         return UserCodeGuard.around(Mono.defer(() -> router.eventPosition(type)));
     }
 
     /**
-     * The events after an earlier one, in order and without gaps. It waits while the cluster is unavailable.
+     * Emits the events of a type that follow the given position, in order and without gaps. It waits while the cluster
+     * is unavailable.
      *
      * @param position from {@link Event#position}; null for the events from now on
      * @return fails with {@link RaftException.Compacted} if the members no longer have the next event, and with
@@ -283,8 +310,8 @@ public final class ServiceClient {
     /**
      * Runs a side effect for each event of a durable consumer, in order and at least once. Subscribe in every process:
      * only one of them works at a time, and another takes over within 10 s if it dies. An effect that fails is logged
-     * and tried again, here and by other workers, and later events wait for it. Meanwhile the event is listed as failed
-     * work.
+     * and tried again, here and by other workers, and later events wait for it. Meanwhile the event is listed by the
+     * command {@code raft failed}.
      *
      * @param effect must not block; it is cancelled if this process loses contact with the cluster
      * @return runs until it is cancelled, and completes when the node or client is closed
@@ -294,10 +321,10 @@ public final class ServiceClient {
     }
 
     /**
-     * Like {@link #consume(DurableConsumer, Function)}, but runs several effects at a time. Events with equal ordering
-     * keys run one after the other, in their order. An event that fails holds up only those with its key, until 10,000
-     * events have followed it, or 16 MiB of them wait in this process. Below feature level 3, it runs one effect at a
-     * time.
+     * Consumes events like {@link #consume(DurableConsumer, Function)}, but runs several effects at a time. Events with
+     * equal ordering keys run one after the other, in their order. An event that fails holds up only those with its
+     * key, until 10,000 events have followed it, or 16 MiB of them wait in this process. Below feature level 3, it runs
+     * one effect at a time.
      *
      * <pre>{@code
      * shop.consume(PAYMENTS, 64, Charge::customer, delivery -> provider.charge(delivery.event(), delivery.id()))
@@ -305,7 +332,7 @@ public final class ServiceClient {
      *
      * @param concurrency the most effects at a time for each shard, from 1 to 10,000
      * @param orderingKey gives a value with {@code equals} and {@code hashCode}, such as the id of a customer. If it
-     *     throws, the event is listed as failed work, and all later ones wait
+     *     throws, the event is listed by the command {@code raft failed}, and all later ones wait
      * @throws IllegalArgumentException if the concurrency is outside its range
      */
     public <E> Mono<Void> consume(

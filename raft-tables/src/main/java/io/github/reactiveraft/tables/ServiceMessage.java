@@ -11,7 +11,7 @@ import io.github.reactiveraft.api.session.PayloadCodec;
 public interface ServiceMessage {
 
     /**
-     * The JSON is not checked here.
+     * Creates a message from JSON text, without checking that it is valid JSON.
      *
      * @throws IllegalArgumentException if the text has an unpaired surrogate that is not written as an escape
      */
@@ -24,5 +24,6 @@ public interface ServiceMessage {
         return MessageCodecs.INSTANCE;
     }
 
+    /** The message as JSON text. */
     String json();
 }

@@ -19,6 +19,6 @@ import java.lang.annotation.Target;
 @Target({ElementType.TYPE, ElementType.RECORD_COMPONENT, ElementType.FIELD})
 public @interface StoredAs {
 
-    /** Letters, digits, {@code _} and {@code -}. */
+    /** The stored name, which may contain letters, digits, {@code _} and {@code -}. */
     String value();
 }

@@ -22,32 +22,41 @@ public final class Table<K, V> implements RowSource<K, V> {
         this.valueType = Objects.requireNonNull(valueType, "valueType");
     }
 
-    /** The name is stored with the rows. The name and the types are checked when the service is built. */
+    /**
+     * Defines a table; add it to a service with {@link ServiceBuilder#table}. The name is stored with the rows. The
+     * name and the types are checked when the service is built.
+     */
     public static <K, V> Table<K, V> of(String name, Class<K> keyType, Class<V> valueType) {
         return new Table<>(name, keyType, valueType);
     }
 
     /**
-     * An index that sorts the rows by these fields of the value or of the key. A row in which one of them is null or
-     * empty is not in the index.
+     * Defines a secondary index that sorts the rows by these fields of the value or of the key. A row in which one of
+     * them is null or empty is not in the index. The index exists only if you pass it to {@link ServiceBuilder#table}.
      */
     public Index<K, V> index(String... fields) {
         return new Index<>(this, List.of(fields), false);
     }
 
-    /** Like {@link #index}, but a put is refused with {@link Refusal.Duplicate} if another row has the same fields. */
+    /**
+     * Defines an {@link #index} that is unique: a put is refused with {@link Refusal.Duplicate} if another row has the
+     * same values in these fields.
+     */
     public Index<K, V> uniqueIndex(String... fields) {
         return new Index<>(this, List.of(fields), true);
     }
 
+    /** The name under which the rows are stored. */
     public String name() {
         return name;
     }
 
+    /** The type of the table's keys. */
     public Class<K> keyType() {
         return keyType;
     }
 
+    /** The type of the table's values. */
     public Class<V> valueType() {
         return valueType;
     }

@@ -13,13 +13,22 @@ import java.util.random.RandomGenerator;
  */
 public interface Transaction extends View {
 
-    /** Adds or replaces a row, which then does not expire. Returns the value. */
+    /**
+     * Adds or replaces a row, and returns the given value. The row does not expire, even if the one that it replaces
+     * had an expiry.
+     */
     <K, V> V put(Table<K, V> table, K key, V value);
 
-    /** Adds or replaces a row, which expires after a positive time to live. Returns the value. */
+    /**
+     * Adds or replaces a row, and returns the given value. The row expires after the time to live, which must be
+     * positive.
+     */
     <K, V> V put(Table<K, V> table, K key, V value, Duration timeToLive);
 
-    /** Adds or replaces a row, which expires at a log time; at once if that is past. Returns the value. */
+    /**
+     * Adds or replaces a row, and returns the given value. The row expires at the given {@link #now log time}, or at
+     * once if that is in the past.
+     */
     <K, V> V put(Table<K, V> table, K key, V value, Instant expiry);
 
     /** Replaces the value of a row, which keeps its expiry. Returns the new value, or empty if there is no such row. */
@@ -30,24 +39,28 @@ public interface Transaction extends View {
                 .map(next -> expiry.isEmpty() ? put(table, key, next) : put(table, key, next, expiry.get()));
     }
 
-    /** Returns whether there was such a row. */
+    /** Removes the row with the given key, and returns whether it existed. */
     <K> boolean remove(Table<K, ?> table, K key);
 
-    /** Sends a record to the subscribers and durable consumers of its {@link ServiceBuilder#event type}. */
+    /** Publishes an event to the subscribers and durable consumers of its {@link ServiceBuilder#event type}. */
     void emit(Object event);
 
     /**
      * Sets a timer that executes a command once, after a delay in log time. It replaces a timer of the same name. If
-     * that command throws, it is rolled back and kept as failed work, which only an operator repeats.
+     * that command throws, it is rolled back and kept as failed work, which only an operator can retry, with
+     * {@code raft failed}.
      *
      * @throws IllegalArgumentException if the command's shard key belongs to another shard
      */
     void schedule(String timer, Duration delay, Command<?> command);
 
-    /** Returns whether there was such a timer. */
+    /** Cancels the timer that was {@link #schedule scheduled} under the given name, and returns whether it existed. */
     boolean cancel(String timer);
 
-    /** The position of this command in the log, which rises from command to command. Timers may share it with one. */
+    /**
+     * The position of this command in the log, which rises from command to command. The command of a timer may have the
+     * same index as another command.
+     */
     long index();
 
     /**

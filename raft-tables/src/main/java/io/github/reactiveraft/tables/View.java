@@ -6,14 +6,15 @@ import java.util.stream.Stream;
 
 /**
  * Reads the tables, in the handler of a query or a command. It is valid only during that call. Values are copies, and
- * rows that have expired are not there. A table or index that the service does not declare causes an
+ * rows that have expired are not visible. A table or index that the service does not declare causes an
  * {@link IllegalArgumentException}.
  */
 public interface View {
 
+    /** Returns the value of the row with the given key, or empty if there is no such row. */
     <K, V> Optional<V> get(Table<K, V> table, K key);
 
-    /** When a row expires; empty if it stays, or if there is none. */
+    /** Returns when a row expires, or empty if the row has no expiry or does not exist. */
     <K> Optional<Instant> expiry(Table<K, ?> table, K key);
 
     /**
@@ -22,26 +23,29 @@ public interface View {
      */
     <K, V> Stream<Row<K, V>> scan(RowSource<K, V> source, Range range);
 
-    /** The values of {@link #scan}. */
+    /** Returns the values of the rows in a range, without their keys; see {@link #scan}. */
     default <V> Stream<V> values(RowSource<?, V> source, Range range) {
         return scan(source, range).map(Row::value);
     }
 
-    /** The first row whose first parts are equal to these; in a unique index, the only one. */
+    /**
+     * Returns the first row whose key or index fields begin with the given values, or empty if there is none. Use it to
+     * look up a row in a unique index.
+     */
     default <K, V> Optional<Row<K, V>> find(RowSource<K, V> source, Object... parts) {
         return scan(source, Range.prefix(parts)).findFirst();
     }
 
     /**
-     * The first rows of a range. A page ends early when it has 1 MiB.
+     * Returns the first rows of a range, with a cursor for the next page. A page ends early when it reaches 1 MiB.
      *
-     * @param limit the most rows, from 1
+     * @param limit the maximum number of rows, 1 or more
      */
     <K, V> Page<K, V> page(RowSource<K, V> source, Range range, int limit);
 
     /**
-     * The number of rows in a range. On the heap, it does not read them; on disk, it does, unless the range is a whole
-     * table.
+     * Counts the rows in a range. If the tables are on the heap, this does not read the rows. If they are on disk, it
+     * does, unless the range is a whole table.
      */
     long count(RowSource<?, ?> source, Range range);
 
@@ -51,6 +55,9 @@ public interface View {
      */
     Instant now();
 
-    /** Whether a {@link ServiceBuilder#feature feature} or a {@link ServiceBuilder#migration migration} is in force. */
+    /**
+     * Whether a {@link ServiceBuilder#feature feature} or a {@link ServiceBuilder#migration migration} has been
+     * enabled. The service must declare it.
+     */
     boolean isEnabled(String feature);
 }
