@@ -1,4 +1,16 @@
-/** Runs a cluster in virtual time, and has the contract tests for state machines, storages and transports. */
+/**
+ * Tests state machines and services on a simulated cluster in virtual time, and provides contract tests for state
+ * machines, storages and transports. Begin with these types:
+ *
+ * <ul>
+ *   <li>{@link io.github.reactiveraft.test.RaftCluster} runs a state machine on simulated nodes, and injects faults.
+ *   <li>{@link io.github.reactiveraft.test.Seeds} repeats a JUnit test with different random schedules.
+ *   <li>{@link io.github.reactiveraft.test.RaftClusters} is the parameter from which such a test creates its clusters.
+ *   <li>{@link io.github.reactiveraft.test.ServiceTester} tests the handlers of a service without a cluster.
+ *   <li>{@link io.github.reactiveraft.test.contract.StateMachineContract} checks that a state machine is deterministic,
+ *       and that its codecs and snapshots lose nothing.
+ * </ul>
+ */
 @SuppressWarnings({"requires-automatic", "requires-transitive-automatic"})
 open module io.github.reactiveraft.test {
     requires transitive io.github.reactiveraft.core;

@@ -21,12 +21,15 @@ public abstract sealed class ClusterFaults extends SimulatedCluster permits Raft
         partition(node);
     }
 
-    /** Keeps one node from connecting to another. The other one still connects to it, and gets its answers. */
+    /**
+     * Prevents node {@code from} from connecting to node {@code to}. Node {@code to} can still connect to {@code from},
+     * and gets its answers.
+     */
     public void blockConnections(ClusterNode<?, ?, ?> from, ClusterNode<?, ?, ?> to) {
         blockConnections(own(from).id().value(), to);
     }
 
-    /** Keeps the client with this name, which must exist already, from connecting to a node. */
+    /** Prevents the client with this name from connecting to a node. The client must have been created before. */
     public void blockConnections(String client, ClusterNode<?, ?, ?> to) {
         blockConnections(client, own(to).id().value());
     }
@@ -36,12 +39,15 @@ public abstract sealed class ClusterFaults extends SimulatedCluster permits Raft
         blockIncoming(own(node).id().value());
     }
 
-    /** Keeps a node from connecting to any other. The others and clients still connect to it. */
+    /** Prevents a node from connecting to any other node. Other nodes and clients can still connect to it. */
     public void blockOutgoing(ClusterNode<?, ?, ?> node) {
         blockOutgoing(own(node).id().value());
     }
 
-    /** Delays all messages from one node to another by this much, but not those in return; zero ends it. */
+    /**
+     * Delays all messages from one node to another. The opposite direction is not affected. A delay of zero restores
+     * the normal speed.
+     */
     public void slowLink(ClusterNode<?, ?, ?> from, ClusterNode<?, ?, ?> to, Duration delay) {
         machine(from).slowLinkTo(machine(to), delay);
     }
@@ -61,7 +67,9 @@ public abstract sealed class ClusterFaults extends SimulatedCluster permits Raft
         machine(node).powerCut();
     }
 
-    /** Starts a node from what its disk holds; kills it first if it runs. Partitions stay as they are. */
+    /**
+     * Starts a node from the data on its disk. If the node is running, it is killed first. Partitions stay as they are.
+     */
     public void restart(ClusterNode<?, ?, ?> node) {
         machine(node).restart();
     }
@@ -74,23 +82,23 @@ public abstract sealed class ClusterFaults extends SimulatedCluster permits Raft
         machine(node).pause();
     }
 
-    /** Ends a pause. Everything that became due in the meantime happens now. */
+    /** Resumes a node after {@link #pause}. Everything that became due during the pause happens now. */
     public void resume(ClusterNode<?, ?, ?> node) {
         machine(node).resume();
     }
 
     /**
-     * Delays every step of a node by up to this long, as if it had to wait for a processor. Zero or a restart ends it.
-     * Does nothing to a node that is down.
+     * Delays every step of a node by up to this long, as if it had to wait for a processor. A delay of zero, or a
+     * restart, restores the normal speed. Does nothing to a node that is down.
      */
     public void slow(ClusterNode<?, ?, ?> node, Duration longestDelay) {
         machine(node).slow(longestDelay);
     }
 
     /**
-     * Makes a node's clocks too fast or too slow, until the node restarts. Does nothing to a node that is down.
+     * Makes a node's clocks run too fast or too slow, until the node restarts. Does nothing to a node that is down.
      *
-     * @param factor 0.1 to 10; 1 is the right speed
+     * @param factor the speed of the clocks, from 0.1 to 10, where 1 is the correct speed
      */
     public void clockRate(ClusterNode<?, ?, ?> node, double factor) {
         machine(node).clockRate(factor);
@@ -100,26 +108,26 @@ public abstract sealed class ClusterFaults extends SimulatedCluster permits Raft
      * Makes a node's file operations take longer than the usual 0.1 to 2 ms, until the node restarts. Does nothing to a
      * node that is down.
      *
-     * @param factor how many times as long, from 1; 1 is the usual speed
+     * @param factor how many times as long the operations take; at least 1, which is the usual speed
      */
     public void slowDisk(ClusterNode<?, ?, ?> node, int factor) {
         machine(node).slowDisk(factor);
     }
 
     /**
-     * Blocks all file operations of a node, also the current one, until {@link #resumeDisk} or a restart. Does nothing
-     * to a node that is down.
+     * Blocks all file operations of a node, including the one in progress, until {@link #resumeDisk} or a restart. Does
+     * nothing to a node that is down.
      */
     public void stallDisk(ClusterNode<?, ?, ?> node) {
         machine(node).stallDisk(true);
     }
 
-    /** Ends {@link #stallDisk}. */
+    /** Lets the file operations of a node continue after {@link #stallDisk}. */
     public void resumeDisk(ClusterNode<?, ?, ?> node) {
         machine(node).stallDisk(false);
     }
 
-    /** Holds up a {@code BlockingStateMachine} for this long, or until a restart. */
+    /** Blocks the calls to a node's {@code BlockingStateMachine} for this long, or until the node restarts. */
     public void stallStateMachine(ClusterNode<?, ?, ?> node, Duration duration) {
         machine(node).stallStateMachine(duration);
     }
@@ -134,7 +142,11 @@ public abstract sealed class ClusterFaults extends SimulatedCluster permits Raft
         machine(node).fullDisk(true);
     }
 
-    /** Ends {@link #fullDisk}, and throws the same exception. */
+    /**
+     * Makes space available on a node's disk again after {@link #fullDisk}.
+     *
+     * @throws IllegalStateException if the spec sets a {@link RaftClusterSpec#storage storage}
+     */
     public void freeDisk(ClusterNode<?, ?, ?> node) {
         machine(node).fullDisk(false);
     }

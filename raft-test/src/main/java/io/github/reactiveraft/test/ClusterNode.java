@@ -19,11 +19,11 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /**
- * One node of a {@link RaftCluster}; stays the same object when the node crashes and restarts. Its methods use this
- * node only and try once. If the node is just starting, they wait for it.
+ * One node of a {@link RaftCluster}. It stays the same object when the node crashes and restarts. Its methods call only
+ * this node, and do not retry. If the node is still starting, they wait for it.
  *
- * <p>Every {@code Mono} and {@code Flux} moves virtual time, see {@link RaftCluster}. Only the thread that created the
- * cluster may use a node.
+ * <p>Every {@code Mono} and {@code Flux} of this class advances virtual time, as described in {@link RaftCluster}. Only
+ * the thread that created the cluster may use a node.
  *
  * @param <C> commands
  * @param <Q> queries
@@ -60,8 +60,8 @@ public final class ClusterNode<C, Q, R> {
     }
 
     /**
-     * Submits a command to this node, which forwards it if it does not lead. Several subscriptions submit it only once,
-     * see {@link RaftNode#submit}. A paused node answers after it is resumed.
+     * Submits a command to this node, which forwards it to the leader if necessary. Several subscriptions submit it
+     * only once, see {@link RaftNode#submit}. A paused node answers after it is resumed.
      *
      * @return the result, or an error of {@link RaftNode#submit}: {@link RaftException.Unavailable} if the node is
      *     down, {@link RaftException.OutcomeUnknown} if it crashes meanwhile
@@ -80,7 +80,9 @@ public final class ClusterNode<C, Q, R> {
         return read(query, ReadMode.LINEARIZABLE);
     }
 
-    /** See {@link RaftNode#read(Object, ReadMode)}. */
+    /**
+     * Runs one read in the given mode on this node for each subscription. See {@link RaftNode#read(Object, ReadMode)}.
+     */
     public Mono<R> read(Q query, ReadMode mode) {
         return driver.mono(life().flatMap(node -> node.read(query, mode)).publishOn(run.clients()));
     }
@@ -96,30 +98,34 @@ public final class ClusterNode<C, Q, R> {
     }
 
     /**
-     * The changes that this node applies after the subscription. If the node is just starting, after its start. The
-     * Flux never completes, so request or {@code take} as many changes as you expect. It ends with
-     * {@link RaftException.Unavailable} when the node crashes, or at once if the node is down.
+     * Emits the changes that this node applies after the subscription. If the node is still starting, the watch begins
+     * when it has started. The Flux never completes, so request or {@code take} as many changes as you expect. It ends
+     * with {@link RaftException.Unavailable} when the node crashes, or at once if the node is down.
      */
     public Flux<Change<R>> watch() {
         return driver.flux(life().flatMapMany(NodeLifetime::watch).publishOn(run.clients(), 1));
     }
 
     /**
-     * The changes from an index on, see {@link RaftNode#watch(long)}; otherwise like {@link #watch()}. To continue
-     * after a restart or on another node, pass the index after the last change that you saw.
+     * Emits the changes starting at a log index, as {@link RaftNode#watch(long)} does. Like {@link #watch()}, it never
+     * completes, and fails if the node is down or crashes. To continue after a restart or on another node, pass the
+     * index after the last change that you saw.
      */
     public Flux<Change<R>> watch(long fromIndex) {
         return driver.flux(life().flatMapMany(life -> life.watch(fromIndex)).publishOn(run.clients(), 1));
     }
 
-    /** The changes after a position, see {@link RaftNode#watch(WatchPosition)}; otherwise like {@link #watch()}. */
+    /**
+     * Emits the changes after a position, as {@link RaftNode#watch(WatchPosition)} does. Like {@link #watch()}, it
+     * never completes, and fails if the node is down or crashes.
+     */
     public Flux<Change<R>> watch(WatchPosition position) {
         return driver.flux(life().flatMapMany(life -> life.watch(position)).publishOn(run.clients(), 1));
     }
 
     /**
-     * The changes of a topic from an index on, see {@link RaftNode#watch(String, long)}; otherwise like
-     * {@link #watch()}.
+     * Emits the changes of one topic starting at a log index, as {@link RaftNode#watch(String, long)} does. Like
+     * {@link #watch()}, it never completes, and fails if the node is down or crashes.
      */
     public Flux<Change<R>> watch(String topic, long fromIndex) {
         return driver.flux(
@@ -127,8 +133,8 @@ public final class ClusterNode<C, Q, R> {
     }
 
     /**
-     * The changes of a topic after a position, see {@link RaftNode#watch(String, WatchPosition)}; otherwise like
-     * {@link #watch()}.
+     * Emits the changes of one topic after a position, as {@link RaftNode#watch(String, WatchPosition)} does. Like
+     * {@link #watch()}, it never completes, and fails if the node is down or crashes.
      */
     public Flux<Change<R>> watch(String topic, WatchPosition position) {
         return driver.flux(
@@ -151,24 +157,25 @@ public final class ClusterNode<C, Q, R> {
     }
 
     /**
-     * Why the node could not start: its disk has no room. Empty after the next restart. A node that stops for any other
-     * reason fails the run.
+     * Returns the error if the node could not start because its disk is full. It is empty otherwise, and a restart
+     * clears it. If a node stops by itself for any other reason, the whole run fails.
      */
     public Optional<Throwable> failure() {
         return cluster.machines().get(index).failure();
     }
 
     /**
-     * Whether the node believes that it leads. A node that is cut off may believe so while another one leads already.
+     * Whether the node believes that it is the leader. An isolated node may still believe so after another leader was
+     * elected.
      */
     public boolean isLeader() {
         return cluster.isLeader(index);
     }
 
     /**
-     * The production node, for methods that are missing here and for subscriptions in the background:
-     * {@code subscribe()} moves no virtual time. Subscribers get no signal when the node crashes. Empty while the node
-     * is down or starting.
+     * Returns the underlying {@link RaftNode}, or empty while the node is down or starting. Use it for methods that
+     * this class lacks, and for background subscriptions: calling {@code subscribe()} on its publishers does not
+     * advance virtual time. Its subscribers get no signal when the node crashes.
      */
     public Optional<RaftNode<C, Q, R>> raft() {
         run.catchUp();
@@ -213,7 +220,7 @@ public final class ClusterNode<C, Q, R> {
         machine.restart();
     }
 
-    /** The name. */
+    /** Returns the name of the node, such as {@code n1}. */
     @Override
     public String toString() {
         return id().value();

@@ -26,9 +26,10 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /**
- * A simulated cluster of hosts, named h1, h2 and so on, in virtual time. Time, threads and failures are as in a
- * {@link RaftCluster}. The safety rules of Raft are checked and the replicas are compared for each group. A method
- * throws {@link IllegalArgumentException} for the name of a host that does not exist.
+ * A simulated cluster of hosts, named h1, h2 and so on, in virtual time. A host is a process that runs replicas of many
+ * Raft groups. Time, threads and failures work as in a {@link RaftCluster}. The safety rules of Raft are checked and
+ * the replicas are compared for each group. A method throws {@link IllegalArgumentException} for the name of a host
+ * that does not exist.
  *
  * <pre>{@code
  * HostCluster hosts = HostCluster.simulated(Map.of("tally", group -> new Tally()), spec -> {});
@@ -48,10 +49,12 @@ public final class HostCluster extends SimulatedCluster {
     }
 
     /**
-     * A cluster whose hosts are about to start. Virtual time has not moved yet.
+     * Creates a cluster whose hosts start as soon as virtual time advances.
      *
-     * @param kinds by their names, as for {@link HostServer#kind}; none may be a {@link FileStateMachine}
-     * @param spec its nodes are the initial hosts, and its newcomers wait for {@link #add}
+     * @param kinds the factory of state machines for each kind of group, by the name of the kind, as for
+     *     {@link HostServer#kind}. No factory may create a {@link FileStateMachine}
+     * @param spec changes the defaults. {@link RaftClusterSpec#nodes} is the number of initial hosts, and
+     *     {@link RaftClusterSpec#newcomers} the number of extra hosts that wait for {@link #add}
      * @throws IllegalArgumentException if a value of the spec is out of range, or if it sets a storage
      */
     public static HostCluster simulated(
@@ -61,35 +64,46 @@ public final class HostCluster extends SimulatedCluster {
         return new HostCluster(new SimHosts(kinds, described::describe), described);
     }
 
-    /** Calls {@link HostAdmin#createGroup}, and moves time. */
+    /** Creates a group with {@link HostAdmin#createGroup}, and advances virtual time until that call completes. */
     public Mono<Void> createGroup(GroupSpec spec) {
         return driven(client.admin().createGroup(spec));
     }
 
-    /** A new client of one group, in another process. Its publishers move time. */
+    /** Creates a remote client of one group. Subscribing to its publishers advances virtual time. */
     public <C, Q, R> RaftClient<C, Q, R> group(String name, Codecs<C, Q, R> codecs) {
         return new TimeDrivingClient<>(client.group(name, codecs), driver, run.clients());
     }
 
-    /** Adds a newcomer, and moves time until the cluster is balanced. */
+    /**
+     * Adds one of the {@link RaftClusterSpec#newcomers extra hosts} to the cluster, and advances virtual time until the
+     * cluster is balanced.
+     */
     public Mono<Placement> add(String host) {
         NodeId id = own(host).id();
         return driven(client.admin().addHost(id, cluster.network().address(id)).last());
     }
 
     /**
-     * Moves time until the catalog's leader finds the cluster balanced. It takes a few heartbeats to notice a fault.
+     * Advances virtual time until the cluster reports that it is {@link Placement#isBalanced balanced}. The cluster
+     * needs a few heartbeats to notice a fault, so right after one, it may still report that it is balanced.
      */
     public Mono<Placement> awaitBalance() {
         return driven(client.admin().awaitBalance().last());
     }
 
-    /** A client of all groups and of the catalog that behaves like {@link RaftCluster#backgroundClient}. */
+    /**
+     * Returns a client for all groups and for the administration of the hosts. As with
+     * {@link RaftCluster#backgroundClient}, calling {@code subscribe()} on its publishers does not advance virtual
+     * time.
+     */
     public HostClient backgroundClient() {
         return driver.background().of(HostClient.class, client);
     }
 
-    /** The production host, for which {@code subscribe()} moves no time. Empty while it is down or starting. */
+    /**
+     * Returns the underlying {@link RaftHost}, or empty while the host is down or starting. Calling {@code subscribe()}
+     * on its publishers does not advance virtual time.
+     */
     public Optional<RaftHost> host(String name) {
         run.catchUp();
         return own(name).running().map(host -> driver.background().of(RaftHost.class, host));
@@ -100,7 +114,7 @@ public final class HostCluster extends SimulatedCluster {
         machine(host).crash();
     }
 
-    /** Kills a host, whose disk can lose what was not synced. */
+    /** Cuts the power of a host. Its process dies, and its disks may lose writes that were not synced. */
     public void powerCut(String host) {
         machine(host).powerCut();
     }
@@ -116,75 +130,84 @@ public final class HostCluster extends SimulatedCluster {
         machine(host).restart();
     }
 
-    /** Restarts a host with further options, such as its zone, which it keeps from then on. */
+    /**
+     * Restarts a host with additional options, such as its zone. They also apply to later restarts, until another call
+     * replaces them.
+     */
     public void restart(String host, UnaryOperator<HostServer> options) {
         own(host).configure(options);
         restart(host);
     }
 
-    /** Separates these hosts from the others, in place of an earlier partition. Clients still reach all of them. */
+    /**
+     * Cuts these hosts off from the others. This first ends all earlier partitions and blocked connections. Clients
+     * still reach all hosts.
+     */
     public void partition(String... hosts) {
         List<MachineFaults> together = Stream.of(hosts).map(this::machine).toList();
         endPartitions();
         separate(together);
     }
 
-    /** See {@link ClusterFaults#isolate}. */
+    /** Cuts a host off from all other hosts, in both directions. */
     public void isolate(String host) {
         separate(List.of(machine(host)));
     }
 
-    /** See {@link ClusterFaults#slowLink}. */
+    /** Delays all messages from one host to another, as {@link ClusterFaults#slowLink} does for nodes. */
     public void slowLink(String from, String to, Duration delay) {
         machine(from).slowLinkTo(machine(to), delay);
     }
 
-    /** See {@link ClusterFaults#pause}. */
+    /** Freezes a host's process until {@link #resume}, as {@link ClusterFaults#pause} does for a node. */
     public void pause(String host) {
         machine(host).pause();
     }
 
-    /** See {@link ClusterFaults#resume}. */
+    /** Resumes a host after {@link #pause}. Everything that became due during the pause happens now. */
     public void resume(String host) {
         machine(host).resume();
     }
 
-    /** See {@link ClusterFaults#slow}. */
+    /** Delays every step of a host by up to this long, as {@link ClusterFaults#slow} does for a node. */
     public void slow(String host, Duration longestDelay) {
         machine(host).slow(longestDelay);
     }
 
-    /** See {@link ClusterFaults#clockRate}. */
+    /** Makes a host's clocks run too fast or too slow, as {@link ClusterFaults#clockRate} does for a node. */
     public void clockRate(String host, double factor) {
         machine(host).clockRate(factor);
     }
 
-    /** See {@link ClusterFaults#slowDisk}. */
+    /** Slows down a host's file operations by this factor, as {@link ClusterFaults#slowDisk} does for a node. */
     public void slowDisk(String host, int factor) {
         machine(host).slowDisk(factor);
     }
 
-    /** See {@link ClusterFaults#stallDisk}. */
+    /** Blocks all file operations of a host, as {@link ClusterFaults#stallDisk} does for a node. */
     public void stallDisk(String host) {
         machine(host).stallDisk(true);
     }
 
-    /** See {@link ClusterFaults#resumeDisk}. */
+    /** Lets the file operations of a host continue after {@link #stallDisk}. */
     public void resumeDisk(String host) {
         machine(host).stallDisk(false);
     }
 
-    /** See {@link ClusterFaults#fullDisk}. */
+    /** Fills a host's disks until {@link #freeDisk}, as {@link ClusterFaults#fullDisk} does for a node. */
     public void fullDisk(String host) {
         machine(host).fullDisk(true);
     }
 
-    /** See {@link ClusterFaults#freeDisk}. */
+    /** Makes space available on a host's disks again after {@link #fullDisk}. */
     public void freeDisk(String host) {
         machine(host).fullDisk(false);
     }
 
-    /** The simulation itself: to change kinds, restore backups, and let the run go on when a replica fails. */
+    /**
+     * Returns the underlying simulator. Use it to change the kinds of groups that a host runs, to restore backups, or
+     * to let the run continue when a replica fails.
+     */
     public SimHosts simulator() {
         return cluster;
     }

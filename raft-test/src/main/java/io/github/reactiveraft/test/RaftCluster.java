@@ -17,26 +17,26 @@ import reactor.core.publisher.Mono;
 
 /**
  * A simulated cluster that runs your state machine in virtual time, on the test's thread. Its nodes are the production
- * code. Network, disks, clocks and threads are simulated, and one seed decides everything. The safety rules of Raft are
- * checked after every step.
+ * code. Network, disks, clocks and threads are simulated, and one seed determines every random choice, so a run can be
+ * repeated exactly. The safety rules of Raft are checked after every step.
  *
  * <pre>{@code
  * RaftCluster<Long, String, Long> cluster = RaftCluster.simulated(Tally::new);
  * StepVerifier.create(cluster.submit(5L)).expectNext(5L).verifyComplete();
  * }</pre>
  *
- * <p><b>Time</b> stands still until the test calls {@link #advance} or waits. A StepVerifier moves it while it expects
- * a signal, and in {@code thenAwait} and {@code expectNoEvent}; {@code block()} moves it until the result is there.
- * That holds for every publisher that depends on the cluster. The publishers of this class also move time for any other
- * subscriber, inside its request, until they have ended or the demand is met. So {@code flatMap} and {@code zip} run
- * them one after the other: wrap what must run concurrently in {@link #drive(Flux)}. All signals come on the test's
- * thread.
+ * <p><b>Time</b> does not pass until the test calls {@link #advance} or waits. A StepVerifier advances it while it
+ * expects a signal, and in {@code thenAwait} and {@code expectNoEvent}; {@code block()} advances it until the result
+ * arrives. That holds for every publisher that depends on the cluster. The publishers of this class also advance time
+ * for any other subscriber: its request returns only when the publisher has terminated or the demand is met. So
+ * {@code flatMap} and {@code zip} run them one after the other: wrap what must run concurrently in
+ * {@link #drive(Flux)}. All signals come on the test's thread.
  *
  * <p><b>Failures</b> name the seed and how to repeat the run. The run fails if a safety rule is broken, the state
- * machine throws, replicas differ, or a node stops without a reason. Then all subscribers get an
- * {@link AssertionError}, the present and the later ones. A subscriber that waits longer than the limit, by default 60
- * s of virtual time, gets one as well, but the run can go on. All other errors are {@link RaftException}s, as in
- * production.
+ * machine throws, replicas differ, or a node stops unexpectedly. Then all current and future subscribers get an
+ * {@link AssertionError}. A subscriber that waits longer than the {@link RaftClusterSpec#limit(Duration) limit}, by
+ * default 60 s of virtual time, gets one as well, but the run can go on. All other errors are {@link RaftException}s,
+ * as in production.
  *
  * <p>A cluster belongs to the thread that created it: calls from other threads throw {@link IllegalStateException}.
  * Clusters on different threads are independent.
@@ -64,13 +64,17 @@ public final class RaftCluster<C, Q, R> extends ClusterFaults implements AutoClo
         cluster.startAll();
     }
 
-    /** A cluster of three nodes with default settings and seed 0. */
+    /**
+     * Creates a cluster of three nodes with default settings and seed 0.
+     *
+     * @param machines creates a new state machine, for every start of a node
+     */
     public static <C, Q, R> RaftCluster<C, Q, R> simulated(Supplier<? extends StateMachine<C, Q, R>> machines) {
         return simulated(machines, spec -> {});
     }
 
     /**
-     * A cluster whose nodes are about to start, all of them connected. Virtual time has not moved yet.
+     * Creates a cluster whose nodes are all connected, and start as soon as virtual time advances.
      *
      * @param machines creates a new state machine, for every start of a node
      * @param spec changes the defaults
@@ -96,7 +100,10 @@ public final class RaftCluster<C, Q, R> extends ClusterFaults implements AutoClo
         return driver.mono(once.outcome().retryWhen(run.timeout()).publishOn(run.clients()));
     }
 
-    /** Runs one linearizable read for each subscription, as patiently as {@link #submit}. */
+    /**
+     * Runs one linearizable read on the leader for each subscription. Like {@link #submit}, it waits for a leader if
+     * there is none, and retries after {@link RaftException.NotLeader} and {@link RaftException.Unavailable}.
+     */
     public Mono<R> read(Q query) {
         return driver.mono(leaderLife()
                 .flatMap(node -> node.read(query, ReadMode.LINEARIZABLE))
@@ -105,16 +112,20 @@ public final class RaftCluster<C, Q, R> extends ClusterFaults implements AutoClo
     }
 
     /**
-     * A production client in another process. Its messages cross the simulated network, where they can be lost, late or
-     * duplicated like those of nodes. If a node does not help, it tries the next one, for up to 10 s.
+     * Creates a remote client that runs the production code. Its messages cross the simulated network, where they can
+     * be lost, late or duplicated like those of nodes. If a node cannot serve a request, the client tries the next one,
+     * for up to 10 s.
      *
-     * @param name tells clients apart; another name gives other random choices
+     * @param name identifies the client; clients with different names make different random choices
      */
     public RaftClient<C, Q, R> client(String name) {
         return new TimeDrivingClient<>(cluster.client(name, CLIENT_TIMEOUT), driver, run.clients());
     }
 
-    /** A {@link #client} for which {@code subscribe()} moves no time. A StepVerifier and {@code block()} still do. */
+    /**
+     * Creates a {@link #client} for background subscriptions: calling {@code subscribe()} on its publishers does not
+     * advance virtual time. A StepVerifier and {@code block()} still advance it.
+     */
     public RaftClient<C, Q, R> backgroundClient(String name) {
         return driver.background().of(RaftClient.class, cluster.client(name, CLIENT_TIMEOUT));
     }
@@ -175,7 +186,7 @@ public final class RaftCluster<C, Q, R> extends ClusterFaults implements AutoClo
         return nodes.stream().filter(node -> node.isUp() && node != leader).toList();
     }
 
-    /** Waits for a leader of the majority. */
+    /** Advances virtual time until the majority of the cluster has a {@link #leader() leader}, and emits that node. */
     public Mono<ClusterNode<C, Q, R>> awaitLeader() {
         return driver.mono(run.await(leadership::current));
     }
@@ -189,8 +200,8 @@ public final class RaftCluster<C, Q, R> extends ClusterFaults implements AutoClo
     }
 
     /**
-     * Stops a node in order, with {@link RaftNode#close}: a leader hands over first. Completes when the node is down.
-     * {@link #restart} starts it again.
+     * Stops a node gracefully, with {@link RaftNode#close}: a leader transfers its leadership first. Completes when the
+     * node is down. {@link #restart} starts it again.
      */
     public Mono<Void> stop(ClusterNode<C, Q, R> node) {
         return own(node).stop();

@@ -54,9 +54,10 @@ public final class RaftClusterExtension
     }
 
     /**
-     * The clusters of a test, for other extensions, from the construction of the test's instance on.
+     * Returns the {@link RaftClusters} of a test, for use by other JUnit extensions. It can be called as early as
+     * during the construction of the test instance.
      *
-     * @param context of a test method that runs with this extension
+     * @param context the context of a test method that runs with this extension
      */
     public static RaftClusters clustersOf(ExtensionContext context) {
         // JUnit 5 and 6 have different names for computeIfAbsent.

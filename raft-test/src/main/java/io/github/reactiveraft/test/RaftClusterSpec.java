@@ -43,8 +43,9 @@ public final class RaftClusterSpec {
     }
 
     /**
-     * The number of further nodes that run, but wait to be added to the cluster, 0 to 31; default 0. Their names go on
-     * from those of the {@link #nodes}. See {@link io.github.reactiveraft.api.RaftAdmin#changeMembers}.
+     * Sets the number of extra nodes, which run but are not members until the test adds them: 0 to 31, default 0. They
+     * are numbered after the initial {@link #nodes}, so with three of those, the first extra node is n4. See
+     * {@link io.github.reactiveraft.api.RaftAdmin#changeMembers}.
      *
      * @throws IllegalArgumentException from {@link RaftCluster#simulated} if it is out of range
      */
@@ -53,13 +54,15 @@ public final class RaftClusterSpec {
         return this;
     }
 
-    /** The seed that decides the run; default 0. {@link RaftClusters} sets it already. */
+    /** Sets the seed that determines all random choices of the run; default 0. {@link RaftClusters} sets it for you. */
     public RaftClusterSpec seed(long number) {
         this.seed = number;
         return this;
     }
 
-    /** The line in a failure that says how to repeat the run. {@link RaftClusters} sets it already. */
+    /**
+     * Sets the text with which failure messages explain how to repeat the run. {@link RaftClusters} sets it for you.
+     */
     public RaftClusterSpec reproduction(String line) {
         this.reproduction = line;
         return this;
@@ -79,7 +82,7 @@ public final class RaftClusterSpec {
         return this;
     }
 
-    /** How messages travel at first; default {@link NetworkModel#reliable}. */
+    /** Sets the initial behaviour of the network, such as delays and losses; default {@link NetworkModel#reliable}. */
     public RaftClusterSpec network(NetworkModel model) {
         this.network = model;
         return this;
@@ -109,8 +112,8 @@ public final class RaftClusterSpec {
     }
 
     /**
-     * When nodes take snapshots and remove the old log; default {@link SnapshotPolicy#defaults}, which most tests do
-     * not reach. To see snapshots in a test, use {@code new SnapshotPolicy(20, Long.MAX_VALUE, 5)}.
+     * When nodes take snapshots and remove the old log; default {@link SnapshotPolicy#defaults}, whose thresholds most
+     * tests do not reach. To see snapshots in a test, use {@code new SnapshotPolicy(20, Long.MAX_VALUE, 5)}.
      */
     public RaftClusterSpec snapshots(SnapshotPolicy policy) {
         this.snapshots = policy;
@@ -118,8 +121,8 @@ public final class RaftClusterSpec {
     }
 
     /**
-     * Changes the settings of every node. Names and members are set already. Nodes compare digests of their state every
-     * 20 entries.
+     * Changes the settings of every node. The names of the cluster and the node, and the members, are already set.
+     * Unless you change it here, nodes compare digests of their state every 20 entries.
      */
     public RaftClusterSpec settings(Consumer<RaftSettings.Spec> changes) {
         this.settings = changes;

@@ -30,18 +30,24 @@ public final class RaftClusters {
         return seed;
     }
 
-    /** Like {@link RaftCluster#simulated(Supplier)}, with the seed of the test. */
+    /** Creates a cluster of three nodes like {@link RaftCluster#simulated(Supplier)}, with the seed of the test. */
     public <C, Q, R> RaftCluster<C, Q, R> simulated(Supplier<? extends StateMachine<C, Q, R>> machines) {
         return simulated(machines, spec -> {});
     }
 
-    /** Like {@link RaftCluster#simulated(Supplier, Consumer)}, with the seed of the test and how to repeat it. */
+    /**
+     * Creates a cluster like {@link RaftCluster#simulated(Supplier, Consumer)}, with the seed of the test. Its failure
+     * messages include the command that repeats the test.
+     */
     public <C, Q, R> RaftCluster<C, Q, R> simulated(
             Supplier<? extends StateMachine<C, Q, R>> machines, Consumer<RaftClusterSpec> spec) {
         return keep(RaftCluster.simulated(machines, withSeed(spec)));
     }
 
-    /** Like {@link HostCluster#simulated}, with the seed of the test and how to repeat it. */
+    /**
+     * Creates a cluster of hosts like {@link HostCluster#simulated}, with the seed of the test. Its failure messages
+     * include the command that repeats the test.
+     */
     public HostCluster hosts(
             Map<String, Function<GroupId, StateMachine<?, ?, ?>>> kinds, Consumer<RaftClusterSpec> spec) {
         return keep(HostCluster.simulated(kinds, withSeed(spec)));

@@ -9,10 +9,10 @@ import org.junit.jupiter.api.TestTemplate;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Replaces {@code @Test}: runs the test with every seed from 1 to this number. The seeds are always the same, so a test
- * that passes keeps passing. To run a single seed, set the JUnit configuration parameter {@code raft.seed}, in Maven
- * {@code -Draft.seed=N}. To try other seeds, set {@code raft.seed-offset}, which is added to each. Includes
- * {@link RaftClusterExtension}.
+ * Runs a test once for every seed from 1 to {@link #value}. Use it instead of {@code @Test}. The seeds are always the
+ * same, so a test that passes keeps passing. To run a single seed, set the JUnit configuration parameter
+ * {@code raft.seed}, in Maven {@code -Draft.seed=N}. To try other seeds, set {@code raft.seed-offset}, which is added
+ * to each. This annotation also registers {@link RaftClusterExtension}.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

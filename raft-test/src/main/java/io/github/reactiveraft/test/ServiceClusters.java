@@ -9,15 +9,16 @@ import reactor.core.Disposable;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
 
-/** Clients and releases for a simulated cluster that runs a {@link Service}. */
+/** Creates clients for a simulated cluster that runs a {@link Service}, and deploys other releases of the service. */
 public final class ServiceClusters {
 
     private ServiceClusters() {}
 
     /**
-     * A typed {@link RaftCluster#client}, whose calls move virtual time until their results are there.
+     * Creates a {@link ServiceClient} on top of {@link RaftCluster#client}. Its calls advance virtual time until their
+     * results arrive.
      *
-     * @param name tells clients apart
+     * @param name identifies the client in the simulated network
      */
     public static ServiceClient client(
             RaftCluster<ServiceMessage, ServiceMessage, ServiceMessage> cluster, String name) {
@@ -25,10 +26,11 @@ public final class ServiceClusters {
     }
 
     /**
-     * A typed {@link RaftCluster#backgroundClient}, for which {@code subscribe()} moves no time. Use it to run
-     * {@code follow}, {@code events} and {@code consume} in the background.
+     * Creates a {@link ServiceClient} on top of {@link RaftCluster#backgroundClient}, so calling {@code subscribe()} on
+     * its publishers does not advance virtual time. Use it to run {@code follow}, {@code events} and {@code consume} in
+     * the background.
      *
-     * @param name tells clients apart
+     * @param name identifies the client in the simulated network
      */
     public static ServiceClient backgroundClient(
             RaftCluster<ServiceMessage, ServiceMessage, ServiceMessage> cluster, String name) {

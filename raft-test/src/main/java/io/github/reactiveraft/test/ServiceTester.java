@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the handlers of a {@link Service} without a cluster, for unit tests. Requests, rows and results pass through
- * JSON as they do in production. Time stands still until {@link #advance} moves it. For one thread.
+ * JSON as they do in production. Time passes only when you call {@link #advance}. Not thread-safe.
  *
  * <pre>{@code
  * ServiceTester seats = ServiceTester.of(SERVICE);
@@ -69,15 +69,15 @@ public final class ServiceTester {
         replica = logs.quietly(() -> new ServiceReplica(service, snapshot, check));
     }
 
-    /** A service with empty tables, at the start of the year 2030 in UTC. */
+    /** Creates a tester with empty tables, whose time starts at 2030-01-01T00:00:00Z. */
     public static ServiceTester of(Service service) {
         return of(service, START);
     }
 
     /**
-     * A service with empty tables, at a time of your choice.
+     * Creates a tester with empty tables, whose time starts at the given instant.
      *
-     * @throws IllegalArgumentException if that is before 1970
+     * @throws IllegalArgumentException if the instant is before 1970
      */
     public static ServiceTester of(Service service, Instant start) {
         if (start.isBefore(Instant.EPOCH)) {
@@ -90,8 +90,8 @@ public final class ServiceTester {
     }
 
     /**
-     * A service with the data and the time of a {@link #snapshot}. If that is of an earlier release, the schema is
-     * switched and the migrations run, as in {@link #upgrade}.
+     * Creates a tester with the data and the time of a {@link #snapshot}. If an earlier release of the service wrote
+     * the snapshot, the schema is switched and the migrations run, as in {@link #upgrade}.
      *
      * @throws IllegalStateException if the snapshot is damaged, or if the release cannot work with its data
      */
@@ -114,7 +114,10 @@ public final class ServiceTester {
         return execute(command, null);
     }
 
-    /** Like {@link #submit(Command)}, with an {@link ServiceClient#submit(Command, String) idempotency key}. */
+    /**
+     * Executes a command like {@link #submit(Command)}, with an {@link ServiceClient#submit(Command, String)
+     * idempotency key}.
+     */
     public <R> R submit(Command<R> command, String idempotencyKey) {
         return execute(command, Objects.requireNonNull(idempotencyKey, "idempotencyKey"));
     }
@@ -125,7 +128,9 @@ public final class ServiceTester {
         return open(command, apply(message, now()));
     }
 
-    /** Answers a query. It throws what {@link #submit} throws. */
+    /**
+     * Runs the handler of a query, and returns its answer. It throws the same exceptions as {@link #submit(Command)}.
+     */
     public <R> R read(Query<R> query) {
         return open(query, logs.quietly(() -> replica.machine.query(message(query, null))));
     }
@@ -150,12 +155,15 @@ public final class ServiceTester {
         } while (digest != replica.machine.digest());
     }
 
-    /** The log's time, which handlers get from {@link View#now}. */
+    /** Returns the current simulated time, which is the log time that handlers get from {@link View#now}. */
     public Instant now() {
         return view().now();
     }
 
-    /** Reads the tables and indexes as a query does. It is valid until the next call of this tester. */
+    /**
+     * Returns a view of the tables and indexes, like the one that a query handler gets. It is valid until the next call
+     * to this tester.
+     */
     public View view() {
         return replica.machine.scratch();
     }
@@ -170,7 +178,7 @@ public final class ServiceTester {
     /**
      * All events of a type that were emitted so far, in their order.
      *
-     * @param type as it is {@link ServiceBuilder#event declared}
+     * @param type the class of the events, as declared with {@link ServiceBuilder#event}
      * @throws RaftException.Rejected if it is not declared
      */
     public <E> List<E> events(Class<E> type) {
@@ -185,26 +193,29 @@ public final class ServiceTester {
     }
 
     /**
-     * What has failed so far without a caller to tell: the commands of timers, and migrations of single rows. A cluster
-     * lists these as failed work. The cause of each is the original exception.
+     * Returns the failures of background work so far: of commands that timers ran, and of migrations of single rows. No
+     * caller receives these errors; a cluster lists them as failed work. The cause of each is the original exception.
      */
     public List<HandlerException> failures() {
         return List.copyOf(failures);
     }
 
-    /** The state as a member stores it. Keep it in a file to test later releases with {@link #restore}. */
+    /**
+     * Returns a snapshot of the state, as a member would store it. Keep it in a file to test later releases with
+     * {@link #restore}.
+     */
     public byte[] snapshot() {
         return replica.snapshot();
     }
 
-    /** Takes a snapshot, and goes on with a new state machine that is restored from it. */
+    /** Simulates a restart: takes a snapshot, and continues with a new state machine that is restored from it. */
     public void restart() {
         replica = logs.quietly(() -> new ServiceReplica(replica.release, snapshot(), check));
     }
 
     /**
-     * Goes on with a later or an earlier release on the same data. The schema is switched and the migrations run,
-     * unless the release {@link ServiceBuilder#holdUpgrade holds the upgrade}.
+     * Simulates an upgrade or a rollback: continues with another release of the service on the same data. The schema is
+     * switched and the migrations run, unless the release {@link ServiceBuilder#holdUpgrade holds the upgrade}.
      *
      * @throws IllegalStateException if the release cannot work with the data; the tester then keeps the former one
      */

@@ -14,8 +14,8 @@ import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
 
 /**
- * What a {@link RaftCluster} and a {@link HostCluster} have in common: time, the network, and random faults. A test
- * that takes this type runs on one group and on many. Where this page speaks of nodes, it also means hosts.
+ * The base class of {@link RaftCluster} and {@link HostCluster}, which controls virtual time, the network and random
+ * faults. A test that is written against this type works with both. On this page, "node" also means a host.
  */
 public abstract class SimulatedCluster {
 
@@ -39,7 +39,7 @@ public abstract class SimulatedCluster {
      * Keeps a node or a client from connecting to a node, like a firewall that drops packets. Connections in the other
      * direction still work, with their answers. {@link #heal} ends it.
      *
-     * @param from the name of a node, such as {@code n1}, or of a client that was created before; that of a
+     * @param from the name of a node, such as {@code n1}, or of a client that was created before; the client of a
      *     {@link HostCluster} is named {@code client}
      * @param to the name of a node
      * @throws IllegalArgumentException if a name is unknown
@@ -95,19 +95,28 @@ public abstract class SimulatedCluster {
     }
 
     /**
-     * Moves time for a Mono that is composed of this cluster's publishers or uses its {@link #scheduler()}, whoever
-     * subscribes. It moves inside the request, and so before any step of a StepVerifier.
+     * Wraps a Mono so that it advances virtual time for any subscriber. Use it for a Mono that is composed of this
+     * cluster's publishers, or that uses its {@link #scheduler()}. Time advances during the subscriber's request, and
+     * therefore before any step of a StepVerifier runs.
      */
     public <T> Mono<T> drive(Mono<T> whole) {
         return driver.eager(whole);
     }
 
-    /** Like {@link #drive(Mono)}. Time moves only after the whole is subscribed to, so its parts run concurrently. */
+    /**
+     * Wraps a Flux so that it advances virtual time for any subscriber, like {@link #drive(Mono)}. Time advances only
+     * after the whole Flux is subscribed to, so calls that it combines with {@code flatMap} or {@code zip} run
+     * concurrently.
+     */
     public <T> Flux<T> drive(Flux<T> whole) {
         return driver.eager(whole);
     }
 
-    /** @deprecated {@code block()} always moves time, so this does nothing. */
+    /**
+     * Does nothing.
+     *
+     * @deprecated {@code block()} always advances virtual time, so remove this call.
+     */
     @Deprecated
     public Disposable driveBlockingCalls() {
         run.requireOwner();
@@ -125,8 +134,8 @@ public abstract class SimulatedCluster {
      * cancelled, all nodes run and are connected, including those that the test itself took down. There are no power
      * cuts if the spec sets a {@link RaftClusterSpec#storage storage}.
      *
-     * <p>To run it concurrently with clients, use {@link #drive(Flux)}. The limit for waiting subscribers then counts
-     * from the end of the chaos.
+     * <p>To run it concurrently with clients, use {@link #drive(Flux)}. The {@link RaftClusterSpec#limit(Duration) time
+     * limit} for waiting subscribers is then measured from the end of the chaos.
      */
     public Mono<Void> chaos(Duration duration) {
         return driver.mono(Mono.defer(() -> {
@@ -150,7 +159,7 @@ public abstract class SimulatedCluster {
         return cluster.simulation().elapsed();
     }
 
-    /** The seed that decides this run. */
+    /** The seed that determines all random choices of this run. */
     public long seed() {
         return cluster.simulation().seed();
     }

@@ -54,7 +54,7 @@ interface LogCompactionContract extends StorageUnderTest {
                 storage, meta, SnapshotSteps.image(identity(), meta, state(meta.index(), 100)), Integer.MAX_VALUE);
     }
 
-    /** §7: the log goes, but for what the older of two snapshots and the base need. */
+    /** Checks that snapshots let old entries be deleted, but not those after the previous snapshot or the base (§7). */
     @Test
     default void adoptedSnapshotsLetTheLogBeforeThemGo() {
         LogStorage storage = full();
@@ -80,7 +80,7 @@ interface LogCompactionContract extends StorageUnderTest {
         again.close();
     }
 
-    /** A base that lies before the older snapshot is kept, too: it is for slow followers. */
+    /** Checks that entries after the base are kept for slow followers, even if both snapshots cover them. */
     @Test
     default void entriesBehindTheBaseStay() {
         LogStorage storage = full();
@@ -98,7 +98,7 @@ interface LogCompactionContract extends StorageUnderTest {
         again.close();
     }
 
-    /** §7: a log that does not contain the last entry of what was received is void. */
+    /** Checks that a received snapshot replaces a log that does not contain the snapshot's last entry (§7). */
     @Test
     default void receivedSnapshotReplacesALogThatDoesNotContainItsLastEntry() {
         for (SnapshotMeta meta : List.of(meta(5, 100), meta(6, 130))) {
@@ -129,7 +129,7 @@ interface LogCompactionContract extends StorageUnderTest {
         }
     }
 
-    /** The log goes on behind a snapshot, in its term or a later one. */
+    /** Checks that entries of the same or a later term can be appended after a snapshot has replaced the log. */
     @Test
     default void logGoesOnBehindASnapshotThatReplacedIt() {
         LogStorage storage = full();
@@ -158,7 +158,7 @@ interface LogCompactionContract extends StorageUnderTest {
         assertEquals(meta(6, 118), storage().open(identity()).snapshot());
     }
 
-    /** §7: what lies behind the snapshot's last entry in a log that contains it stays. */
+    /** Checks that a log that contains a received snapshot's last entry keeps the entries after it (§7). */
     @Test
     default void receivedSnapshotWithinTheLogKeepsWhatIsBehindIt() {
         LogStorage storage = full();
@@ -177,7 +177,10 @@ interface LogCompactionContract extends StorageUnderTest {
         again.close();
     }
 
-    /** Both sides know whether the log leads up to a snapshot; if they differ, nothing is thrown away. */
+    /**
+     * Checks that an adoption is rejected, without loss of data, if it would discard a log that matches the snapshot or
+     * keep one that does not.
+     */
     @Test
     default void logIsNeitherVoidedWhenItLeadsUpToTheSnapshotNorKeptWhenItDoesNot() {
         LogStorage storage = full();
@@ -202,7 +205,7 @@ interface LogCompactionContract extends StorageUnderTest {
         whole.close();
     }
 
-    /** What a snapshot covers is committed. */
+    /** Checks that entries that a snapshot covers cannot be truncated, because they are committed. */
     @Test
     default void entriesThatASnapshotCoversAreNotTruncated() {
         LogStorage storage = full();
@@ -219,7 +222,7 @@ interface LogCompactionContract extends StorageUnderTest {
         again.close();
     }
 
-    /** Truncations before a snapshot are nothing to it, even where they cut far back. */
+    /** Checks that earlier truncations, however far back, do not affect the compaction of the log. */
     @Test
     default void logThatWasCutBackManyTimesIsCompactedLikeAnyOther() {
         LogStorage storage = full();

@@ -60,13 +60,13 @@ interface LogMembershipsContract extends StorageUnderTest {
         assertEquals(identity().founders(), recovered.membership());
     }
 
-    /** Memberships come back with the entries that brought them. */
+    /** Checks that the memberships in the log are recovered after reopening. */
     @Test
     default void membershipsAreThereAfterReopening() {
         reopen(changed(), Map.of(3L, withLearner("n4"), 8L, withLearner("n5")));
     }
 
-    /** A membership goes with its entry. */
+    /** Checks that truncating an entry also removes the membership that it contained. */
     @Test
     default void truncatedMembershipsAreGone() {
         LogStorage storage = changed();
@@ -78,7 +78,10 @@ interface LogMembershipsContract extends StorageUnderTest {
         reopen(again, Map.of(2L, withLearner("n6")));
     }
 
-    /** A snapshot has the membership of its last entry. Only later ones are reported beside it. */
+    /**
+     * Checks that a snapshot has the membership as of its last entry, and that only later ones are reported for the
+     * log.
+     */
     @Test
     default void snapshotKeepsTheMembershipThatItReplaces() {
         LogStorage storage = changed();
@@ -92,7 +95,7 @@ interface LogMembershipsContract extends StorageUnderTest {
         again.close();
     }
 
-    /** A received snapshot brings its membership, and replaces those of the log. */
+    /** Checks that the membership of a received snapshot replaces those of the log. */
     @Test
     default void receivedSnapshotBringsItsMembership() {
         LogStorage storage = changed();

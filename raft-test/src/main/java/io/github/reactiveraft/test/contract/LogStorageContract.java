@@ -32,16 +32,16 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 /**
- * The tests that every {@link LogStorage} has to pass. To use it, implement this interface in a test class, with
+ * The tests that every {@link LogStorage} has to pass. To use it, implement this interface in a test class, and provide
  * {@link #storage}. The entries are small, but fill several files of 4 KiB. Power cuts are not tested: they need a disk
  * that can simulate them.
  */
 public interface LogStorageContract extends LogCompactionContract, LogMembershipsContract {
 
-    /** The size of a payload that the default identity allows. */
+    /** The largest payload of an entry, in bytes, that the default {@code identity()} of these tests allows. */
     int ENTRY_BYTES = 1024;
 
-    /** A membership of these nodes. */
+    /** Creates a membership in which the named nodes are the voters. */
     static Membership voters(String... names) {
         TreeSet<NodeId> voters = new TreeSet<>();
         for (String name : names) {
@@ -86,7 +86,7 @@ public interface LogStorageContract extends LogCompactionContract, LogMembership
         return EntryBatch.join(parts);
     }
 
-    /** The first start finds nothing. */
+    /** Checks that a new storage has an empty log, and the initial term and vote. */
     @Test
     default void firstOpenFindsEmptyLogAndInitialState() {
         LogStorage storage = storage();
@@ -104,7 +104,10 @@ public interface LogStorageContract extends LogCompactionContract, LogMembership
         storage.close();
     }
 
-    /** The incarnation is drawn once, and every opening is counted and has a number of its own. */
+    /**
+     * Checks that the storage keeps the random id from its first opening, and records every later opening in its
+     * {@link Incarnation}.
+     */
     @Test
     default void laterOpenContinuesTheFirstIncarnation() {
         LogStorage storage = storage();
@@ -123,7 +126,7 @@ public interface LogStorageContract extends LogCompactionContract, LogMembership
         assertEquals(first.opened(0xBEEF).opened(0xBEEF), third.incarnation());
     }
 
-    /** What was superseded can be closed, and never opened again. */
+    /** Checks that after {@link LogStorage#supersede}, the storage can be closed but never opened again. */
     @Test
     default void supersededDataIsRefusedForGood() {
         LogStorage storage = storage();
@@ -140,7 +143,7 @@ public interface LogStorageContract extends LogCompactionContract, LogMembership
         }
     }
 
-    /** Term, vote, incarnations and entries come back. */
+    /** Checks that the term, the vote, the incarnations of peers and the entries survive reopening. */
     @Test
     default void everythingWrittenIsThereAfterReopening() {
         HardState state = new HardState(
@@ -168,7 +171,7 @@ public interface LogStorageContract extends LogCompactionContract, LogMembership
         return Incarnation.of(0xC0FFEE).opened(0xC0FFEE).opened(0xC0FFEE);
     }
 
-    /** The newest of many states counts, and a vote may be taken back by a later term. */
+    /** Checks that reopening returns the term and vote that were written last, even if a later term has no vote. */
     @Test
     default void newestHardStateCounts() {
         for (long term = 1; term <= 5; term++) {
@@ -185,7 +188,7 @@ public interface LogStorageContract extends LogCompactionContract, LogMembership
                 HardState.INITIAL.inTerm(5, null), storage().open(identity()).hardState());
     }
 
-    /** Truncation removes an index and all behind it, and others may follow. */
+    /** Checks that a truncation removes the entry at its index and all later ones, and that new entries can follow. */
     @Test
     default void truncatedEntriesAreReplaced() {
         LogStorage storage = storage();
@@ -207,7 +210,10 @@ public interface LogStorageContract extends LogCompactionContract, LogMembership
         again.close();
     }
 
-    /** Several truncations in one call, down to an empty log and across files. */
+    /**
+     * Checks that several truncations in one call are applied in order, including across files and down to an empty
+     * log.
+     */
     @Test
     default void truncationsOfOneCallAreCarriedOutInOrder() {
         LogStorage storage = storage();
@@ -238,7 +244,7 @@ public interface LogStorageContract extends LogCompactionContract, LogMembership
         assertEquals(0, storage().open(identity()).lastIndex());
     }
 
-    /** A log larger than any one file, read from everywhere in chunks of every size. */
+    /** Checks that a log of several files can be read from any index, and that reads respect their byte limit. */
     @Test
     default void longLogIsReadFromAnyIndexWithinTheByteLimit() {
         LogStorage storage = storage();
@@ -264,7 +270,7 @@ public interface LogStorageContract extends LogCompactionContract, LogMembership
         storage.close();
     }
 
-    /** An entry of the largest allowed size, and one batch larger than any file. */
+    /** Checks that an entry of the largest allowed size, and a batch larger than a file, survive reopening. */
     @Test
     default void largestEntryAndLargeBatchAreKept() {
         EntryBatch largest = commands(1, 1, 1, ENTRY_BYTES);
@@ -281,7 +287,7 @@ public interface LogStorageContract extends LogCompactionContract, LogMembership
         again.close();
     }
 
-    /** Indexes that are not there are the caller's mistake. */
+    /** Checks that reading an index outside the log throws {@link IllegalArgumentException}. */
     @Test
     default void readOutsideTheLogIsAnIllegalArgument() {
         LogStorage storage = storage();
@@ -295,7 +301,7 @@ public interface LogStorageContract extends LogCompactionContract, LogMembership
         storage.close();
     }
 
-    /** Data has one user at a time. */
+    /** Checks that a second storage cannot open the same data until the first one is closed. */
     @Test
     default void secondOpenIsRefusedUntilTheFirstIsClosed() {
         LogStorage first = storage();
@@ -312,7 +318,7 @@ public interface LogStorageContract extends LogCompactionContract, LogMembership
         second.close();
     }
 
-    /** A storage that keeps a cluster id has the latest one after reopening. */
+    /** Checks that a storage that supports cluster ids returns the latest one after reopening. */
     @Test
     default void clusterIdIsThereAfterReopening() {
         LogStorage storage = storage();
@@ -332,7 +338,7 @@ public interface LogStorageContract extends LogCompactionContract, LogMembership
         again.close();
     }
 
-    /** Data of another cluster, group or node is refused and stays as it was. */
+    /** Checks that the storage refuses to open the data of another cluster, group or node, and leaves it unchanged. */
     @Test
     default void foreignDataIsRefused() {
         LogStorage storage = storage();
@@ -357,7 +363,7 @@ public interface LogStorageContract extends LogCompactionContract, LogMembership
         again.close();
     }
 
-    /** Without being open, nothing works, and nothing but storage exceptions come out. */
+    /** Checks that reading or writing a closed storage throws {@link StorageException}. */
     @Test
     default void closedStorageRefusesToReadAndWrite() {
         LogStorage storage = storage();

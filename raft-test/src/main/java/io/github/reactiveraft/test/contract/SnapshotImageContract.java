@@ -26,13 +26,16 @@ import io.github.reactiveraft.api.spi.StorageIdentity;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The tests for snapshot images, which one member sends to another. {@link SnapshotStorageContract} includes them. */
+/**
+ * The tests for snapshot images. An image is a snapshot in the form in which one member sends it to another.
+ * {@link SnapshotStorageContract} includes them.
+ */
 public interface SnapshotImageContract extends StorageUnderTest {
 
     /** The longest chunk that a reader may return. */
     int CHUNK_BYTES = 64 * 1024;
 
-    /** An image is the same wherever it is made, and is taken in chunks of any length. */
+    /** Checks that every member produces the same image for a snapshot, and can receive it in chunks of any length. */
     @Test
     default void imageTravelsFromMemberToMember() {
         LogStorage storage = opened(this);
@@ -54,7 +57,7 @@ public interface SnapshotImageContract extends StorageUnderTest {
         storage.close();
     }
 
-    /** Chunks may be read from anywhere within the image, the end included, and only there. */
+    /** Checks that an image can be read at any offset from 0 to its length, and that other offsets are rejected. */
     @Test
     default void imageIsReadFromAnywhere() {
         LogStorage storage = opened(this);
@@ -79,7 +82,7 @@ public interface SnapshotImageContract extends StorageUnderTest {
         storage.close();
     }
 
-    /** An image that was begun goes on where it was, as long as nobody asks for another one. */
+    /** Checks that a partly received image resumes at its offset, unless the transfer of another image has begun. */
     @Test
     default void receivingGoesOnWhereItWas() {
         LogStorage storage = opened(this);
@@ -110,7 +113,7 @@ public interface SnapshotImageContract extends StorageUnderTest {
         storage.close();
     }
 
-    /** What cannot be what was announced is refused at once, and leaves nothing. */
+    /** Checks that an image of another cluster, group or snapshot than announced is refused at once, and discarded. */
     @Test
     default void imageThatIsNotTheAnnouncedOneIsRefused() {
         LogStorage storage = opened(this);
@@ -142,7 +145,7 @@ public interface SnapshotImageContract extends StorageUnderTest {
         storage.close();
     }
 
-    /** Whatever byte of an image is wrong, it never gets to its end. */
+    /** Checks that an image is refused as corrupt if any one of its bytes is damaged. */
     @Test
     default void damagedImageIsRefused() {
         LogStorage storage = opened(this);
@@ -162,7 +165,7 @@ public interface SnapshotImageContract extends StorageUnderTest {
         storage.close();
     }
 
-    /** Neither more nor less than was announced. */
+    /** Checks that an image is refused if it is longer or shorter than announced. */
     @Test
     default void imageOfAnotherLengthIsRefused() {
         LogStorage storage = opened(this);

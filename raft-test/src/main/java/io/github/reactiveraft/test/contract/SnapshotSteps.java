@@ -23,7 +23,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** Helpers for tests of storages: write, send and read snapshots like a node does. */
+/**
+ * Helper methods for storage tests, which write, send and read snapshots as a node does. A snapshot is first written or
+ * received, and then <em>adopted</em>, which makes it the storage's current snapshot.
+ */
 public final class SnapshotSteps {
 
     private SnapshotSteps() {}
@@ -76,7 +79,7 @@ public final class SnapshotSteps {
         receiver.finish();
     }
 
-    /** The bytes from an offset on, at most so many. */
+    /** Returns at most {@code maxBytes} bytes, starting at the offset. */
     public static Bytes part(Bytes bytes, long offset, int maxBytes) {
         int length = (int) Math.min(maxBytes, bytes.length() - offset);
         return Bytes.copyOf(bytes.buffer().slice((int) offset, length));

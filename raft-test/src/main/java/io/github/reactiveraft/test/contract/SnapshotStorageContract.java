@@ -29,12 +29,12 @@ import org.junit.jupiter.api.Test;
 
 /**
  * The tests that every {@link SnapshotStorage} has to pass, including those of {@link SnapshotImageContract}. To use
- * it, implement this interface in a test class, with {@link #storage}. What snapshots do to the log is tested by
+ * it, implement this interface in a test class, and provide {@link #storage}. What snapshots do to the log is tested by
  * {@link LogStorageContract}.
  */
 public interface SnapshotStorageContract extends SnapshotImageContract {
 
-    /** The first start finds none. */
+    /** Checks that a new storage has no snapshot. */
     @Test
     default void newStorageHasNoSnapshot() {
         LogStorage storage = storage();
@@ -44,7 +44,7 @@ public interface SnapshotStorageContract extends SnapshotImageContract {
         storage.close();
     }
 
-    /** A state of any length, written in chunks of any length, is read back, now and after the next start. */
+    /** Checks that a state of any length, written in chunks of any length, can be read before and after reopening. */
     @Test
     default void stateComesBackWhateverItsLength() {
         LogStorage storage = opened(this);
@@ -65,7 +65,7 @@ public interface SnapshotStorageContract extends SnapshotImageContract {
         storage.close();
     }
 
-    /** Nobody need allocate more than one chunk, and behind the end there is nothing more. */
+    /** Checks that a reader returns chunks of at most {@link #CHUNK_BYTES}, and only empty chunks after the end. */
     @Test
     default void readerHandsOutSmallChunksAndThenNothing() {
         LogStorage storage = opened(this);
@@ -86,7 +86,10 @@ public interface SnapshotStorageContract extends SnapshotImageContract {
         storage.close();
     }
 
-    /** What is staged is seen by nobody, and gone at the next start, complete or not. */
+    /**
+     * Checks that a snapshot that was written or received but not adopted cannot be opened, and is gone after
+     * reopening.
+     */
     @Test
     default void stagedSnapshotIsNotInForce() {
         LogStorage storage = opened(this);
@@ -110,7 +113,7 @@ public interface SnapshotStorageContract extends SnapshotImageContract {
         }
     }
 
-    /** Only what is complete can come into force. */
+    /** Checks that an unfinished snapshot cannot be adopted. */
     @Test
     default void incompleteSnapshotIsNotAdopted() {
         LogStorage storage = opened(this);
@@ -122,7 +125,10 @@ public interface SnapshotStorageContract extends SnapshotImageContract {
         storage.close();
     }
 
-    /** A writer that was discarded, or followed by another one, leaves nothing; an adopted snapshot is safe from it. */
+    /**
+     * Checks that a writer leaves no data if it is discarded or replaced by a new writer, and that discarding it does
+     * not delete a snapshot that was already adopted.
+     */
     @Test
     default void discardedSnapshotIsGone() {
         LogStorage storage = opened(this);
@@ -147,7 +153,7 @@ public interface SnapshotStorageContract extends SnapshotImageContract {
         storage.close();
     }
 
-    /** T48: a snapshot that is in force already, or older than the newest, changes nothing. */
+    /** Checks that adopting the current snapshot again, or an older one, changes nothing. */
     @Test
     default void adoptingAnOldSnapshotChangesNothing() {
         LogStorage storage = opened(this);
@@ -169,7 +175,7 @@ public interface SnapshotStorageContract extends SnapshotImageContract {
         again.close();
     }
 
-    /** The newest two are kept, older ones as long as somebody reads them. */
+    /** Checks that the newest two snapshots are kept, and older ones only while a reader has them open. */
     @Test
     default void oldSnapshotsGoUnlessTheyAreBeingRead() {
         LogStorage storage = opened(this);
@@ -195,7 +201,10 @@ public interface SnapshotStorageContract extends SnapshotImageContract {
         storage.close();
     }
 
-    /** Readers end with their storage; what they held is gone after the next start. */
+    /**
+     * Checks that readers, writers and receivers fail once their storage is closed, and that an old snapshot that was
+     * kept only for a reader is gone after reopening.
+     */
     @Test
     default void closedStorageRefusesEverything() {
         LogStorage storage = opened(this);

@@ -22,8 +22,8 @@ import org.junit.jupiter.api.parallel.Resources;
 /**
  * The tests that every {@link StateMachine} has to pass. It must be deterministic, and queries must not change it.
  * Codecs and snapshots must lose nothing, and equal states must have equal digests. To use it, implement this interface
- * in a test class, with {@link #machine}, {@link #commands} and {@link #queries}. A failure says where two replicas
- * differ, and what the likely mistake is.
+ * in a test class, and provide {@link #machine}, {@link #commands} and {@link #queries}. A failure says where two
+ * replicas differ, and what the likely mistake is.
  *
  * <p>Both replicas run in one JVM, so differences between JVMs stay hidden, such as the order of {@code Set.of}. Do not
  * iterate over hash-ordered collections.

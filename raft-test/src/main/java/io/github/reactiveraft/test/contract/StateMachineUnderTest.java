@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 /** The state machine that a contract tests, with its commands and queries. */
 interface StateMachineUnderTest<C, Q, R> {
 
-    /** A new state machine at every call. */
+    /** Creates the state machine to test. Every call must return a new instance. */
     StateMachine<C, Q, R> machine();
 
     /**
@@ -22,7 +22,7 @@ interface StateMachineUnderTest<C, Q, R> {
      */
     Stream<C> commands(RandomGenerator random);
 
-    /** Queries of every kind. */
+    /** Returns the queries with which replicas are compared. Include every kind of query. */
     List<Q> queries();
 
     /** How many commands are applied; default 500. */

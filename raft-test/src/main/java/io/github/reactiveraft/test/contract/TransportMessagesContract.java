@@ -296,7 +296,10 @@ interface TransportMessagesContract extends TransportUnderTest {
         return reply.response().equals(new Appended(3, index));
     }
 
-    /** The defaults put a message into a request, so this holds for any transport that carries messages. */
+    /**
+     * Checks the delivery of peer messages. The default methods wrap a message in a request, so this applies to any
+     * transport that carries messages.
+     */
     @Test
     default void messageOfAnyTypeArrivesAsItWasSent() {
         List<PeerMessage> messages = List.of(

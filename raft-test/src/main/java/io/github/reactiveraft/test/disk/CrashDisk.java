@@ -14,12 +14,12 @@ import java.util.random.RandomGenerator;
 
 /**
  * A disk in memory that can lose power. It promises no more than {@link Disk}: after a power cut, each write that was
- * not synced is kept, lost or torn at sectors of 512 bytes, and each name change that was not synced is kept or lost,
- * all independently. The same calls with the same random numbers leave the same bytes.
+ * not synced is kept, lost or torn at sectors of 512 bytes, and each creation, renaming or deletion of a file that was
+ * not synced is kept or lost, all independently. The same calls with the same random numbers leave the same bytes.
  *
- * <p>It can also fail in other ways. A failed sync is like that of a kernel: the next sync succeeds but saves nothing.
- * Reads can fail or return wrong bytes, bits can rot, and the disk can be full. It can also stop after a number of
- * operations, so that a test can interrupt a program at each of them. Not thread-safe.
+ * <p>It can also fail in other ways. A failed sync behaves as in a real kernel: the next sync succeeds, but does not
+ * save the writes of the failed one. Reads can fail or return wrong bytes, bits can rot, and the disk can be full. It
+ * can also stop after a number of operations, so that a test can interrupt a program at each of them. Not thread-safe.
  */
 public final class CrashDisk implements Disk {
 
@@ -45,7 +45,10 @@ public final class CrashDisk implements Disk {
         this.tornCount = tornCount;
     }
 
-    /** Cuts the power. This disk and its open files are dead; returns the disk that is found afterwards. */
+    /**
+     * Simulates a power cut, and returns a new disk with the data that survived. This object and its open files can no
+     * longer be used.
+     */
     public CrashDisk crash(RandomGenerator random) {
         faults.die();
         PowerCut cut = new PowerCut(random);
@@ -53,26 +56,31 @@ public final class CrashDisk implements Disk {
         return successor(left, cut.lostCount(), cut.tornCount());
     }
 
-    /** How many changes were lost in the power cut that left this disk. */
+    /** The number of changes that were lost in the {@link #crash} that returned this disk. */
     public int lostCount() {
         return lostCount;
     }
 
-    /** How many writes were torn in the power cut that left this disk. */
+    /**
+     * The number of writes that were torn, that is, only partly saved, in the {@link #crash} that returned this disk.
+     */
     public int tornCount() {
         return tornCount;
     }
 
     /**
-     * Ends only the process. This disk and its open files are dead, but nothing is lost. What was not synced is still
-     * not synced on the returned disk, and a later power cut can lose it.
+     * Simulates the death of the process without a power cut, and returns a new disk with all the data. This object and
+     * its open files can no longer be used. Unsynced writes are still unsynced on the returned disk, so a later power
+     * cut can lose them.
      */
     public CrashDisk kill() {
         faults.die();
         return copy();
     }
 
-    /** An independent copy without locks. What is not synced here is not synced there. */
+    /**
+     * Returns an independent copy of this disk, without its file locks. Unsynced writes are also unsynced in the copy.
+     */
     public CrashDisk copy() {
         return successor(names.copy(), 0, 0);
     }
@@ -93,11 +101,11 @@ public final class CrashDisk implements Disk {
     }
 
     /**
-     * The next read of a whole sector returns other bytes, once and without any error.
+     * Makes the next read of a whole sector return other bytes, once and without any error.
      *
      * @param sector the number of the sector in the file, from 0
-     * @param instead as many bytes as the sector has, see {@link #sector}
-     * @param onMisread is called when it happens
+     * @param instead the bytes to return, which must be as many as the {@link #sector} has
+     * @param onMisread is called when the wrong bytes are read
      */
     public void misread(String name, int sector, byte[] instead, Runnable onMisread) {
         existingToSpoil(name).misread(sector * SECTOR_BYTES, instead, onMisread);
@@ -118,17 +126,14 @@ public final class CrashDisk implements Disk {
         return faults.operationCount();
     }
 
-    /**
-     * Allows this many operations, counted from the first one of the disk. The next one fails, and so does all later
-     * use.
-     */
+    /** Makes the disk fail for good at the first change after {@link #operationCount} has reached this number. */
     public void stopAfter(long count) {
         faults.stopAfter(count);
     }
 
     /**
-     * Sets a condition that is asked before each operation that changes the disk. If it returns false, the disk is
-     * dead.
+     * Sets a condition that is evaluated before each operation that changes the disk. If it returns false, that
+     * operation and all later ones fail.
      */
     public void guard(BooleanSupplier newGuard) {
         faults.guard(newGuard);
@@ -139,12 +144,15 @@ public final class CrashDisk implements Disk {
         faults.failRead();
     }
 
-    /** Cancels planned failures of reads and syncs, and makes room. */
+    /**
+     * Repairs the disk: cancels {@link #failRead}, {@link #failForce} and {@link #openNothing}, and makes space
+     * available again.
+     */
     public void mend() {
         faults.repair();
     }
 
-    /** Fills the disk, or makes room again. */
+    /** Makes the disk full if the argument is true, and makes space available again if it is false. */
     public void full(boolean enabled) {
         faults.room(enabled ? 0 : Long.MAX_VALUE);
     }
@@ -155,14 +163,17 @@ public final class CrashDisk implements Disk {
     }
 
     /**
-     * Fails to open files and to list directories, as if the process had no file descriptors left, until there is room
-     * again.
+     * Makes opening files and listing directories fail, as if the process had no file descriptors left. Call
+     * {@link #mend} or {@code full(false)} to end this.
      */
     public void openNothing() {
         faults.openNothing();
     }
 
-    /** Sets who is told when an operation finds no room; once each time that the disk becomes full. */
+    /**
+     * Sets a listener that is called when an operation fails for lack of space. It is called once each time that the
+     * disk becomes full.
+     */
     public void onFull(Runnable listener) {
         faults.onFull(listener);
     }
@@ -194,7 +205,10 @@ public final class CrashDisk implements Disk {
         return faults.forceCount();
     }
 
-    /** Fails one sync of a file and forgets what it should have saved. The first sync of the disk has number 1. */
+    /**
+     * Makes the file sync with this number fail, so that its writes never become durable. Syncs are numbered from 1,
+     * see {@link #forceCount}.
+     */
     public void failForce(long number) {
         faults.failForce(number);
     }

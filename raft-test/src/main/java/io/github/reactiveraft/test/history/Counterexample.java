@@ -3,8 +3,8 @@ package io.github.reactiveraft.test.history;
 import java.util.List;
 
 /**
- * Why a history is not linearizable: the longest valid order of operations, and where it ends. {@code toString} is a
- * report for people.
+ * Why a history is not linearizable: the longest valid order of operations, and where it ends. {@code toString} returns
+ * a readable report.
  *
  * @param key the key of these operations
  * @param prefix the longest valid order that was found

@@ -7,7 +7,7 @@ import java.util.List;
 /**
  * Records operations while they run. {@link #invoke} returns a handle, and {@link #complete} takes the answer. An
  * operation without an answer may have happened or not, unless you call {@link #happened} or {@link #neverHappened}.
- * The fewer operations stay in doubt, the faster the check.
+ * The fewer operations have an unknown outcome, the faster the check.
  *
  * <p>Not thread-safe. Methods throw {@link IllegalStateException} if a call contradicts an earlier one, and
  * {@link IndexOutOfBoundsException} for an unknown handle.

@@ -12,8 +12,10 @@ import java.util.Objects;
  * own, which is exact because an operation has one key.
  *
  * <p>The check takes time that grows with the length of the history, and exponentially with the number of concurrent
- * operations on one key. About ten clients per key and a few dozen operations in doubt are fine. The checker gives up a
- * key after a fixed number of configurations, not after a time, so the same history always gets the same verdict.
+ * operations on one key. About ten clients per key and a few dozen operations with an unknown outcome are fine. The
+ * checker gives up on a key after a fixed number of configurations, not after a time, so the same history always gets
+ * the same verdict. A configuration is one state of the search: a set of operations that are already ordered, and the
+ * model's state after them.
  *
  * <p>Immutable, and thread-safe if the model is.
  *
@@ -29,14 +31,15 @@ public final class LinearizabilityChecker<S, I, O> {
     private final Model<S, I, O> model;
     private final int configurationLimit;
 
-    /** Gives up a key after two million configurations. */
+    /** Creates a checker that gives up on a key after visiting two million configurations (states of its search). */
     public LinearizabilityChecker(Model<S, I, O> model) {
         this(model, CONFIGURATION_LIMIT);
     }
 
     /**
-     * Gives up a key after {@code configurationLimit} configurations. Each takes about 120 bytes of memory while its
-     * key is checked. An operation without concurrent ones needs one configuration.
+     * Creates a checker that gives up on a key after visiting {@code configurationLimit} configurations (states of its
+     * search). Each takes about 120 bytes of memory while its key is checked. An operation without concurrent ones
+     * needs one configuration.
      *
      * @throws IllegalArgumentException if the limit is less than 1
      */
@@ -49,11 +52,11 @@ public final class LinearizabilityChecker<S, I, O> {
     }
 
     /**
-     * Checks a history and blocks until the verdict is there. If one key is not linearizable, the history is violated,
-     * even if the checker gave up another key.
+     * Checks a history and blocks until the verdict is known. If one key is not linearizable, the verdict is
+     * {@link Verdict.Violated}, even if the checker gave up on another key.
      *
      * @param history the operations, in any order; those of one key and time are tried in the given order
-     * @throws IllegalArgumentException if the model rejects an output as no answer to its input
+     * @throws IllegalArgumentException if the model finds that an output can never be an answer to its input
      */
     public Verdict check(List<Operation<I, O>> history) {
         Map<String, List<Operation<I, O>>> partitions = new LinkedHashMap<>();

@@ -27,7 +27,7 @@ public record Operation<I, O>(String client, String key, I input, long calledAt,
         }
     }
 
-    /** One line for people, such as {@code c1: read -> 5 [10, 20]}. */
+    /** Returns a readable line, such as {@code c1: read -> 5 [10, 20]}. */
     @Override
     public String toString() {
         O output = outcome.output();

@@ -65,7 +65,7 @@ public sealed interface Outcome<O> {
         }
     }
 
-    /** No answer: the operation may have taken effect, may still do so, or never does. */
+    /** No answer arrived. The operation may have taken effect, may take effect later, or may never do so. */
     record Unknown<O>() implements Outcome<O> {
 
         @Override

@@ -33,8 +33,8 @@ public sealed interface Verdict {
     }
 
     /**
-     * No violation was found, but the checker gave up at least one key: it has too many concurrent operations, or too
-     * many in doubt.
+     * No violation was found, but the checker gave up on at least one key: it has too many concurrent operations, or
+     * too many with an unknown outcome.
      *
      * @param figures how much was checked
      * @param reason which key was given up, and after how much work

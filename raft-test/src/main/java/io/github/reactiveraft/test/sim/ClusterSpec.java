@@ -57,7 +57,7 @@ public final class ClusterSpec {
     }
 
     /**
-     * Adds nodes that are no members at first, but wait to be added; default 0, up to 31.
+     * Adds nodes that are not members at first, but wait to be added; default 0, up to 31.
      *
      * @throws IllegalArgumentException if it is out of range
      */
@@ -69,19 +69,19 @@ public final class ClusterSpec {
         return this;
     }
 
-    /** The seed that decides the run; default 0. */
+    /** Sets the seed that determines all random choices of the run; default 0. */
     public ClusterSpec seed(long number) {
         this.seed = number;
         return this;
     }
 
-    /** A sentence for failures that says how to repeat the run, best a command. */
+    /** Sets the text with which failure messages explain how to repeat the run, ideally a command line. */
     public ClusterSpec reproduction(String sentence) {
         this.reproduction = sentence;
         return this;
     }
 
-    /** How messages travel at first; default {@link NetworkModel#reliable}. */
+    /** Sets the initial behaviour of the network, such as delays and losses; default {@link NetworkModel#reliable}. */
     public ClusterSpec network(NetworkModel model) {
         this.network = model;
         return this;
@@ -121,15 +121,21 @@ public final class ClusterSpec {
     }
 
     /**
-     * Up to nine members start an election in the order of their numbers; or in turns after a leader that was punctual
-     * for long, or whose connection closes. By default, the seed decides who is first.
+     * Gives members with lower numbers shorter election timeouts, so that they start elections in the order of their
+     * numbers. This works for up to nine members. By default, the seed determines who is first.
+     *
+     * <p>If the leader's connection closes, or if its heartbeats stop after they had long arrived on time, the
+     * followers take turns in the order that the protocol gives them instead.
      */
     public ClusterSpec electionsInOrder() {
         this.hasElectionOrder = true;
         return this;
     }
 
-    /** See {@link io.github.reactiveraft.core.RaftServer#maxFeatureLevel}: with 0, the cluster gets no id. */
+    /**
+     * Limits the feature level of all members, see {@link io.github.reactiveraft.core.RaftServer#maxFeatureLevel}. With
+     * level 0, the cluster gets no id.
+     */
     public ClusterSpec maxFeatureLevel(int level) {
         this.maxFeatureLevel = level;
         return this;

@@ -39,22 +39,25 @@ public record Disturbance(
         }
     }
 
-    /** A copy that loses requests and replies with this probability. Only packets are lost. */
+    /**
+     * A copy that loses requests and replies with this probability. This applies only to
+     * {@link NetworkModel.Carriage#PACKETS}.
+     */
     public Disturbance withLoss(double probability) {
         return new Disturbance(probability, probability, duplication, lateReplay, corruption, resetsPerMinute);
     }
 
     /**
-     * A copy that duplicates requests with this probability; one in a hundred copies is late. Only packets are
-     * duplicated.
+     * A copy that duplicates requests with this probability; one in a hundred duplicates arrives late. This applies
+     * only to {@link NetworkModel.Carriage#PACKETS}.
      */
     public Disturbance withDuplication(double probability) {
         return withDuplication(probability, LATE_SHARE);
     }
 
     /**
-     * A copy that duplicates requests with this probability; a share of the copies is late. Only packets are
-     * duplicated.
+     * A copy that duplicates requests with this probability; the fraction {@code lateShare} of the duplicates arrives
+     * late. This applies only to {@link NetworkModel.Carriage#PACKETS}.
      */
     public Disturbance withDuplication(double probability, double lateShare) {
         return new Disturbance(requestLoss, replyLoss, probability, lateShare, corruption, resetsPerMinute);

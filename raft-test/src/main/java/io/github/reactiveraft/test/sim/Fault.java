@@ -1,7 +1,8 @@
 package io.github.reactiveraft.test.sim;
 
 /**
- * Kinds of things that a simulation does to a cluster on purpose, so that a sweep can tell which of them it never did.
+ * The kinds of faults that a simulation injects. They are counted, so that a series of runs can report which kinds
+ * never occurred.
  */
 public enum Fault {
 
@@ -11,7 +12,7 @@ public enum Fault {
     LOSS,
     /** A request was delivered twice, shortly after one another. */
     DUPLICATE,
-    /** A request was delivered once more, long after, to whatever process listened there by then. */
+    /** A request was delivered again much later, possibly after its receiver had restarted. */
     LATE_REPLAY,
     /** A connection was reset. */
     RESET,
@@ -19,7 +20,7 @@ public enum Fault {
     CORRUPT_FRAME,
     /** A link became slow. */
     SLOW_LINK,
-    /** A link was clogged. */
+    /** A link held back all messages for a while, see {@link SimLink#clog}. */
     CLOG,
     /** The bandwidth of a link was limited. */
     NARROW_LINK,
@@ -40,9 +41,9 @@ public enum Fault {
 
     /** A process was killed; what it had written stayed. */
     CRASH,
-    /** A machine lost its power, with everything it had not made durable. */
+    /** A machine lost power, so writes that were not synced could be lost. */
     POWER_CUT,
-    /** A member was stopped as an operator stops it, and started again. */
+    /** A member was shut down gracefully, as for a planned restart. */
     PLANNED_STOP,
     /** A process was paused for a while. */
     PAUSE,
@@ -55,19 +56,19 @@ public enum Fault {
 
     // Disks.
 
-    /** A change that was not durable went with the power. */
+    /** A change that was not synced was lost in a power cut. */
     LOST_WRITE,
     /** A write that was not durable was torn by a power cut. */
     TORN_WRITE,
-    /** Reading failed. */
+    /** Reading a file failed. */
     READ_ERROR,
-    /** Making something durable failed. */
+    /** Syncing a file to disk failed. */
     SYNC_ERROR,
-    /** There was no room on a disk. */
+    /** A disk was full. */
     DISK_FULL,
-    /** File work took many times as long as usual. */
+    /** File operations took many times as long as usual. */
     SLOW_SYNC,
-    /** File work stalled. */
+    /** File operations were blocked for a while. */
     STALLED_SYNC,
     /** A bit of an entry that had been acknowledged flipped. */
     ROT_ENTRY,
@@ -75,11 +76,11 @@ public enum Fault {
     ROT_HEADER,
     /** A bit of one copy of term and vote flipped. */
     ROT_STATE,
-    /** A bit of a snapshot in force flipped. */
+    /** A bit of an adopted snapshot flipped. */
     ROT_SNAPSHOT,
-    /** A sector was read as it had been before it was written last. */
+    /** A read returned the contents that a sector had before its last write. */
     STALE_READ,
-    /** A sector was read from another place. */
+    /** A read returned the contents of the wrong sector. */
     MISDIRECTED_READ,
     /** A disk was replaced by an empty one. */
     LOST_DISK,
@@ -92,22 +93,22 @@ public enum Fault {
     CLIENT_RETRY,
     /** A client subscribed twice to one command. */
     CLIENT_DUPLICATE,
-    /** A client took its request back. */
+    /** A client cancelled its request. */
     CLIENT_CANCEL,
-    /** A watcher was so slow that it was told to go. */
+    /** A watch was terminated because its subscriber was too slow. */
     SLOW_CONSUMER,
 
     // Operators.
 
-    /** Other members were named. */
+    /** A membership change was requested. */
     CHANGE_MEMBERS,
     /** The leader was removed from the members. */
     REMOVE_LEADER,
-    /** The former members were named while a change was under way. */
+    /** A membership change in progress was cancelled by requesting the former members. */
     CANCEL_CHANGE,
     /** A member came back with an empty disk, and was removed and added again. */
     REPLACE_MEMBER,
-    /** A member came back with an empty disk, and the leader took it in again. */
+    /** A member came back with an empty disk, and the leader re-added it. */
     READMIT_MEMBER,
     /** A member was moved to another address. */
     MOVE_MEMBER

@@ -11,12 +11,12 @@ public final class FaultCounts {
     /** Starts at zero. */
     public FaultCounts() {}
 
-    /** Adds one. */
+    /** Counts one fault of this kind. */
     public void add(Fault fault) {
         counts.merge(fault, 1L, Long::sum);
     }
 
-    /** Adds several. */
+    /** Counts this many faults of one kind. */
     public void add(Fault fault, long count) {
         if (count > 0) {
             counts.merge(fault, count, Long::sum);
@@ -33,7 +33,7 @@ public final class FaultCounts {
         return counts.getOrDefault(fault, 0L);
     }
 
-    /** The faults that were injected and how often, for people. */
+    /** Returns a readable list of the injected kinds of faults and their counts. */
     @Override
     public String toString() {
         return counts.toString();

@@ -27,7 +27,7 @@ public final class FaultLog {
     /**
      * Records a fault.
      *
-     * @param where what it happened to, for people
+     * @param where the affected node, link or other object; the trace shows its {@code toString()}
      */
     public void onFault(Fault fault, Object where) {
         counts.add(fault);

@@ -19,9 +19,9 @@ public final class Firewall {
 
     /** What the caller sees of a connection that is blocked. */
     public enum Action {
-        /** It is refused at once, as by a closed port. */
+        /** The connection is refused at once, as by a closed port. */
         REJECT,
-        /** It gets no answer, until its own timeout ends. */
+        /** The caller gets no answer, and waits until its own timeout expires. */
         DROP
     }
 
@@ -47,7 +47,7 @@ public final class Firewall {
         add(new Rule(from, to, action));
     }
 
-    /** Keeps all nodes and clients from connecting to a node, also those that come later. */
+    /** Keeps all nodes and clients from connecting to a node, including those that are created later. */
     public void blockIncoming(NodeId node, Action action) {
         add(new Rule(null, node, action));
     }

@@ -26,7 +26,10 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
-/** Messages as people read them, in traces and scripts. An entry is {@code term/index} with its content. */
+/**
+ * Formats messages as readable text for traces and scripts. A log entry is shown as {@code term/index}, followed by its
+ * content.
+ */
 public final class MessageText {
 
     private static final int SHOWN_ENTRY_COUNT = 5;
@@ -35,9 +38,9 @@ public final class MessageText {
     private MessageText() {}
 
     /**
-     * One line that says who tells whom what.
+     * Formats the sender, the receiver and the message as one line.
      *
-     * @param message a request or response of a member, or anything else that has a text of its own
+     * @param message a request or response of a member; any other object is shown with its {@code toString()}
      */
     public static String of(NodeId from, NodeId to, Object message) {
         return from + " -> " + to + " " + of(message);

@@ -1,7 +1,8 @@
 package io.github.reactiveraft.test.sim;
 
 /**
- * How messages travel. The model can be changed while the network runs.
+ * Describes how the simulated network delays, reorders and loses messages. The model can be changed while the network
+ * runs.
  *
  * @param isReliable if true, requests and replies take 0.1 to 1 ms and always arrive; if false, requests take up to 26
  *     ms longer, and one in ten requests and one in ten replies is lost, which the caller learns at once
@@ -13,7 +14,7 @@ package io.github.reactiveraft.test.sim;
 public record NetworkModel(
         boolean isReliable, boolean isLongReordering, Silence silence, Carriage carriage, Disturbance disturbance) {
 
-    /** What messages travel in. */
+    /** Whether messages travel as independent packets or over connections. */
     public enum Carriage {
         /** Each message in its own packet. Packets can overtake each other. */
         PACKETS,
@@ -27,30 +28,37 @@ public record NetworkModel(
 
     /** What a caller sees of a call that cannot get through. */
     public enum Silence {
-        /** A failure after 0 to 7 s, like a connection that is found to be dead. */
+        /** The call fails after 0 to 7 s, as when a connection is found to be dead. */
         LATE_FAILURE,
-        /** Nothing, ever. */
+        /** The call never gets an answer or an error. */
         FOREVER,
-        /** A refused connection if the node is down; nothing, ever, if the link is cut. */
+        /**
+         * The connection is refused if the node is down. If the link is cut, the call never gets an answer or an error.
+         */
         REFUSED
     }
 
-    /** Fast and without loss. Calls that cannot get through fail late. */
+    /** Returns a fast network that loses no messages. Calls that cannot get through fail after up to 7 s. */
     public static NetworkModel reliable() {
         return new NetworkModel(true, false, Silence.LATE_FAILURE, Carriage.PACKETS, Disturbance.NONE);
     }
 
-    /** Slow and lossy. Calls that cannot get through fail late. */
+    /**
+     * Returns a slow network that loses one in ten requests and replies. Calls that cannot get through fail after up to
+     * 7 s.
+     */
     public static NetworkModel unreliable() {
         return reliable().withReliability(false);
     }
 
-    /** A copy with delayed replies, or without. */
+    /** Returns a copy in which two of three replies are delayed by 0.2 to 2.2 s, or one without these delays. */
     public NetworkModel withLongReordering(boolean enabled) {
         return new NetworkModel(isReliable, enabled, silence, carriage, disturbance);
     }
 
-    /** A copy that is reliable, or not. */
+    /**
+     * Returns a copy with the delays and losses of {@link #reliable()} if true, or of {@link #unreliable()} if false.
+     */
     public NetworkModel withReliability(boolean enabled) {
         return new NetworkModel(enabled, isLongReordering, silence, carriage, disturbance);
     }

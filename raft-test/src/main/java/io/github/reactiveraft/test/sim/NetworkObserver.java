@@ -4,7 +4,7 @@ import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.model.RaftRequest;
 import io.github.reactiveraft.api.model.RaftResponse;
 
-/** Sees every message between members: when it leaves, as from then on others may know it, and when it arrives. */
+/** Observes every message between members, both when it is sent and when it arrives. */
 public interface NetworkObserver {
 
     /** A request leaves a member. */

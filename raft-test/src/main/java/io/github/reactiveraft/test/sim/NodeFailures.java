@@ -2,14 +2,15 @@ package io.github.reactiveraft.test.sim;
 
 import io.github.reactiveraft.api.NodeId;
 
-/** Hears of nodes that stop by themselves. */
+/** A listener for nodes that fail to start or stop by themselves. */
 @FunctionalInterface
 public interface NodeFailures {
 
     /**
-     * A node stopped, or could not start; its process does nothing any more. Called from the middle of the node's work.
+     * Called when a node has stopped by itself or could not start. Its process does nothing afterwards. The call is
+     * made synchronously, in the middle of the node's work.
      *
-     * @param isStart whether it had not started completely
+     * @param isStart whether the node failed before it had finished starting
      */
     void onFailure(NodeId node, boolean isStart, Throwable cause);
 }

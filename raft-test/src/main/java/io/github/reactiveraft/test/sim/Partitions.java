@@ -49,7 +49,7 @@ public final class Partitions {
         split(drawn(nodes, network.chance().random().nextInt(1, nodes.size())));
     }
 
-    /** Leaves a node, such as the leader, with a random minority. */
+    /** Cuts off a minority that consists of this node, such as the leader, and randomly chosen others. */
     public void minority(NodeId node) {
         List<NodeId> others = new ArrayList<>(nodes);
         others.remove(node);
@@ -58,7 +58,7 @@ public final class Partitions {
         split(group);
     }
 
-    /** One node hears another, but not the other way round. */
+    /** Blocks the messages from {@code hearing} to {@code deaf}. Messages in the opposite direction still pass. */
     public void oneWay(NodeId hearing, NodeId deaf) {
         allow((from, to) -> !(from.equals(hearing) && to.equals(deaf)));
         onFault(Fault.PARTITION_ONE_WAY, hearing + " hears " + deaf);
@@ -76,7 +76,7 @@ public final class Partitions {
         onFault(Fault.PARTITION_ONE_WAY, node + " is mute");
     }
 
-    /** Two halves that are connected only through this node. */
+    /** Splits the other nodes into two halves that cannot reach each other. Both can still reach this node. */
     public void bridge(NodeId joint) {
         List<NodeId> others = new ArrayList<>(nodes);
         others.remove(joint);
@@ -95,13 +95,13 @@ public final class Partitions {
     }
 
     /**
-     * Turns a partition on and off at random times, and ends it at last.
+     * Turns a partition on and off at random times, and finally heals it.
      *
      * @param shape creates the partition, by one of the methods here
      * @param shortest the shortest time between two changes
      * @param longest the longest time between two changes
      * @param total how long this continues
-     * @return stops it when disposed, and leaves the partition as it is then
+     * @return a handle that stops the changes when it is disposed, and leaves the partition as it is at that moment
      */
     public Disposable flap(Runnable shape, Duration shortest, Duration longest, Duration total) {
         Simulation simulation = network.simulation();

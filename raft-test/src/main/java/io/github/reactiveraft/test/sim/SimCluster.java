@@ -160,12 +160,12 @@ public final class SimCluster<C, Q, R> extends SimMachines implements AutoClosea
         return nodes.get(node).process();
     }
 
-    /** See {@link SimProcess#pause}. Does nothing if the member is down. */
+    /** Freezes a member's process, see {@link SimProcess#pause}. Does nothing if the member is down. */
     public void pause(int node) {
         process(node).ifPresent(SimProcess::pause);
     }
 
-    /** See {@link SimProcess#resume}. Does nothing if the member is down. */
+    /** Resumes a paused member, see {@link SimProcess#resume}. Does nothing if the member is down. */
     public void resume(int node) {
         process(node).ifPresent(SimProcess::resume);
     }
@@ -175,27 +175,33 @@ public final class SimCluster<C, Q, R> extends SimMachines implements AutoClosea
         return process(node).filter(SimProcess::isPaused).isPresent();
     }
 
-    /** See {@link SimProcess#slow}. Does nothing if the member is down. */
+    /** Delays every task of a member, see {@link SimProcess#slow}. Does nothing if the member is down. */
     public void slow(int node, Duration longestDelay) {
         process(node).ifPresent(process -> process.slow(longestDelay));
     }
 
-    /** See {@link SimProcess#slowFiles}. Does nothing if the member is down. */
+    /** Slows down a member's file operations, see {@link SimProcess#slowFiles}. Does nothing if the member is down. */
     public void slowFiles(int node, long factor) {
         process(node).ifPresent(process -> process.slowFiles(factor));
     }
 
-    /** See {@link SimProcess#stallFiles}. Does nothing if the member is down. */
+    /**
+     * Blocks or unblocks a member's file operations, see {@link SimProcess#stallFiles}. Does nothing if the member is
+     * down.
+     */
     public void stallFiles(int node, boolean enabled) {
         process(node).ifPresent(process -> process.stallFiles(enabled));
     }
 
-    /** See {@link SimProcess#clockRate}. Does nothing if the member is down. */
+    /** Changes the speed of a member's clocks, see {@link SimProcess#clockRate}. Does nothing if the member is down. */
     public void clockRate(int node, double factor) {
         process(node).ifPresent(process -> process.clockRate(factor));
     }
 
-    /** See {@link SimProcess#wallClockJump}. Does nothing if the member is down. */
+    /**
+     * Moves a member's wall clock forward or back, see {@link SimProcess#wallClockJump}. Does nothing if the member is
+     * down.
+     */
     public void wallClockJump(int node, Duration step) {
         process(node).ifPresent(process -> process.wallClockJump(step));
     }
@@ -210,8 +216,8 @@ public final class SimCluster<C, Q, R> extends SimMachines implements AutoClosea
     }
 
     /**
-     * Tells the safety checks that a member's disk is lost or cannot be trusted. From now on, they count neither the
-     * disk nor what the member says.
+     * Tells the safety checks that a member's disk is lost or cannot be trusted. From now on, they ignore both the disk
+     * and the member's messages.
      */
     public void giveUp(int node) {
         group.observer().onLost(id(node));
@@ -219,8 +225,8 @@ public final class SimCluster<C, Q, R> extends SimMachines implements AutoClosea
     }
 
     /**
-     * Replaces the disk of a member that is down by an empty one. From now on, the safety checks take it for a new node
-     * under the old name.
+     * Replaces the disk of a member that is down by an empty one. From now on, the safety checks treat the member as a
+     * new node under the old name.
      *
      * @param isJoining whether it waits to be added when it starts; otherwise it starts with the settings that it had
      */
@@ -242,7 +248,10 @@ public final class SimCluster<C, Q, R> extends SimMachines implements AutoClosea
         spec.maxFeatureLevel(level);
     }
 
-    /** Sets who is told when a member cannot start or stops by itself. By default, this fails the run. */
+    /**
+     * Sets the listener that is called when a member cannot start or stops by itself. By default, such a failure fails
+     * the run.
+     */
     public void onNodeFailure(NodeFailures listener) {
         failures = listener;
     }
@@ -319,11 +328,11 @@ public final class SimCluster<C, Q, R> extends SimMachines implements AutoClosea
     }
 
     /**
-     * A production client in another process.
+     * Creates a remote client that runs the production code.
      *
-     * @param name tells clients apart
-     * @param timeout how long it retries what failed, and asks for unknown outcomes
-     * @param members the numbers of the members that it knows; all members if there are none
+     * @param name identifies the client in the simulated network
+     * @param timeout how long the client retries a call that failed or whose outcome is unknown
+     * @param members the numbers of the members that the client knows; if none are given, it knows all members
      */
     public RaftClient<C, Q, R> client(String name, Duration timeout, int... members) {
         int[] known = members.length == 0 ? IntStream.range(0, size()).toArray() : members;
@@ -338,8 +347,8 @@ public final class SimCluster<C, Q, R> extends SimMachines implements AutoClosea
     }
 
     /**
-     * The commands that a member has applied, over all its restarts. The first one is the command at application index
-     * 1.
+     * The commands that a member has applied, over all its restarts. The list begins with the first command that the
+     * cluster ever applied.
      */
     @SuppressWarnings("unchecked") // The state machine has decoded them.
     public List<C> applied(int node) {

@@ -36,26 +36,29 @@ public final class SimDisk implements MemberDisk {
         return disk;
     }
 
-    /** Replaces the disk by an empty one. Only while the member is down. */
+    /** Replaces the disk by an empty one. Call this only while the member is down. */
     public void replace() {
         use(new CrashDisk());
     }
 
-    /** Replaces the disk by another one, such as an old copy. Only while the member is down. */
+    /** Replaces the disk by another one, such as an old copy. Call this only while the member is down. */
     public void replaceBy(CrashDisk other) {
         use(other);
     }
 
     /**
-     * Sets a condition that is asked before each operation that changes the disk. If it returns false, the disk is
-     * dead.
+     * Sets a condition that is evaluated before each operation that changes the disk. If it returns false, the disk
+     * stops working, see {@link CrashDisk#guard}.
      */
     public void guard(BooleanSupplier newGuard) {
         guard = newGuard;
         disk.guard(guard);
     }
 
-    /** Sets who is told when an operation finds no room; once each time that the disk becomes full. */
+    /**
+     * Sets a listener that is called when an operation fails for lack of space. It is called once each time that the
+     * disk becomes full.
+     */
     public void onFull(Runnable listener) {
         onFull = listener;
         disk.onFull(onFull);

@@ -61,7 +61,7 @@ public final class SimGroup {
         return Collections.unmodifiableList(applied);
     }
 
-    /** The steps of all its replicas so far. An idle group takes none. */
+    /** The number of protocol steps that all replicas of this group have taken so far. An idle group takes none. */
     public long stepCount() {
         return stepCount;
     }

@@ -37,7 +37,7 @@ public final class SimHost extends SimMachine {
         this.directory = new SimHostDirectory(cluster, settings.node(), settings.cluster());
     }
 
-    /** Its files. */
+    /** The simulated data directory of this host. */
     public SimHostDirectory directory() {
         return directory;
     }
@@ -47,12 +47,14 @@ public final class SimHost extends SimMachine {
         return Optional.ofNullable(running);
     }
 
-    /** Replaces its kinds from the next start on. */
+    /**
+     * Replaces the kinds of groups that this host can run, as a new release would. It takes effect at the next start.
+     */
     public void install(Map<String, Function<GroupId, StateMachine<?, ?, ?>>> release) {
         kinds = new TreeMap<>(release);
     }
 
-    /** Sets further options, such as the zone, from the next start on. */
+    /** Sets additional options of this host, such as its zone. They take effect at the next start. */
     public void configure(UnaryOperator<HostServer> changes) {
         options = changes;
     }
@@ -138,7 +140,7 @@ public final class SimHost extends SimMachine {
         directory.groups().forEach(group -> cluster.group(group).onEnded(id()));
     }
 
-    /** Its name and what it knows of the cluster, for people. */
+    /** Returns the name of this host and its view of the cluster, as readable text. */
     @Override
     public String toString() {
         return id() + running().map(host -> " sees: " + host.placement()).orElse(" does not run");

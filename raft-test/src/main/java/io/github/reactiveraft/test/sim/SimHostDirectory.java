@@ -28,7 +28,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The files of a simulated host. The catalog, its copy and each group have a disk of their own. */
+/**
+ * The data directory of a simulated host. The catalog, which is the Raft group that records the cluster's hosts and
+ * groups, has its own disk. So do the local copy of the catalog and each group.
+ */
 public final class SimHostDirectory {
     private final SimHosts cluster;
     private final NodeId host;
@@ -54,12 +57,15 @@ public final class SimHostDirectory {
         this.journal = cluster.newDisk(host + " journal");
     }
 
-    /** The catalog's log. */
+    /** The disk with the catalog's log. */
     public SimDisk catalog() {
         return catalog;
     }
 
-    /** The copy from which replicas start while the catalog has no leader. */
+    /**
+     * The disk with the local copy of the catalog, from which the host starts its replicas while the catalog has no
+     * leader.
+     */
     public SimDisk catalogCopy() {
         return copy;
     }
@@ -84,15 +90,15 @@ public final class SimHostDirectory {
                 .toList();
     }
 
-    /** Fills all disks, or makes room again. */
+    /** Makes all disks full if the argument is true, and makes space available again if it is false. */
     public void full(boolean enabled) {
         isFull = enabled;
         disks().forEach(disk -> disk.disk().full(enabled));
     }
 
     /**
-     * Unpacks a backup as {@code raft groups restore} does. Then create the group with {@link GroupSpec#withImportFrom}
-     * this host.
+     * Unpacks a backup as {@code raft groups restore} does. Then create the group with a spec that names this host in
+     * {@link GroupSpec#withImportFrom}.
      *
      * @param group one of {@link GroupSpec#groupNames}
      * @param backup the bytes of {@link RaftAdmin#takeBackup()}
@@ -121,7 +127,7 @@ public final class SimHostDirectory {
         imports.put(group, new Import(files, id));
     }
 
-    /** Deletes everything. Only while the host is down. */
+    /** Deletes all data of the host. Call this only while the host is down. */
     public void wipe() {
         groups().forEach(this::wipe);
         imports.clear();
@@ -132,7 +138,7 @@ public final class SimHostDirectory {
         cluster.catalog().onRemoved(host);
     }
 
-    /** Deletes the directory of a group, if there is one. Only while its replica does not run. */
+    /** Deletes the directory of a group, if there is one. Call this only while its replica is not running. */
     public void wipe(GroupId id) {
         if (groups.remove(id) != null) {
             cluster.group(id).onRemoved(host);

@@ -23,7 +23,7 @@ public final class SimHosts extends SimMachines {
     private final Map<GroupId, SimGroup> groups = new LinkedHashMap<>();
     private Listener listener = (host, group, cause) -> simulation().fail(cause);
 
-    /** Is told what hosts do by themselves, in the middle of their work. */
+    /** A listener for failures and deletions on the hosts. It is called synchronously, in the middle of their work. */
     public interface Listener {
         /** A replica has failed. If the group is null, the host has failed or could not start. */
         void onFailure(NodeId host, @Nullable GroupId group, Throwable cause);
@@ -35,7 +35,7 @@ public final class SimHosts extends SimMachines {
     /**
      * A cluster of the hosts h1, h2 and so on, none of which is started yet.
      *
-     * @param options must name {@link ClusterSpec#disks}
+     * @param options changes the defaults, and must call {@link ClusterSpec#disks}
      */
     public SimHosts(Map<String, Function<GroupId, StateMachine<?, ?, ?>>> kinds, Consumer<ClusterSpec> options) {
         super(ClusterSpec.of(options), "h");
@@ -83,12 +83,14 @@ public final class SimHosts extends SimMachines {
         return groups.computeIfAbsent(id, absent -> new SimGroup(network(), id.toString()));
     }
 
-    /** A production client in another process, which knows all hosts. The name tells clients apart. */
+    /**
+     * Creates a remote client that runs the production code and knows all hosts. The name identifies it in the network.
+     */
     public HostClient client(String name) {
         return new CatalogClient(new SimConnector(network(), NodeId.of(name)));
     }
 
-    /** Replaces the listener. The first one fails the run at any failure. */
+    /** Replaces the listener. The default listener fails the run whenever a host or a replica fails. */
     public void listen(Listener next) {
         listener = next;
     }

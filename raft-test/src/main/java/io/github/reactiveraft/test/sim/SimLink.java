@@ -9,8 +9,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 
 /**
- * The way from one node to another; the opposite direction is another link. Messages pass unless the link itself is cut
- * or a partition separates the nodes. It can also be slow, clogged or narrow. Only the simulation's thread may use it.
+ * The network link from one node to another; the opposite direction is another link. Messages pass unless the link
+ * itself is cut or a partition separates the nodes. A link can also delay messages, hold them back, or limit its
+ * bandwidth. Only the simulation's thread may use it.
  */
 public final class SimLink {
 
@@ -61,7 +62,10 @@ public final class SimLink {
         meanLatency = mean.toNanos();
     }
 
-    /** Delays all later messages by {@code fixed} plus a random time up to {@code spread}. Twice zero ends it. */
+    /**
+     * Delays all later messages by {@code fixed} plus a random time up to {@code spread}. Pass zero for both to remove
+     * the delay.
+     */
     public void slow(Duration fixed, Duration spread) {
         delay = fixed.toNanos();
         delaySpread = spread.toNanos();
@@ -102,7 +106,7 @@ public final class SimLink {
         unclog();
     }
 
-    /** Whether the link is neither slow nor clogged nor narrow. */
+    /** Whether none of {@link #slow}, {@link #clog} and {@link #narrow} is in effect. */
     public boolean isCalm() {
         return delay + delaySpread == 0 && bytesPerSecond == 0 && !isClogged;
     }

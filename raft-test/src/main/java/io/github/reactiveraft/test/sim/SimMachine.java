@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The machine of a simulated node or host: its disks stay, its processes come and go. */
+/** The computer on which a simulated node or host runs. Each start creates a new process on the same disks. */
 public abstract class SimMachine {
     private final SimNetwork network;
     private final NodeId id;
@@ -21,17 +21,20 @@ public abstract class SimMachine {
         this.id = id;
     }
 
-    /** Its name. */
+    /** The name of the node or host. */
     public NodeId id() {
         return id;
     }
 
-    /** Its process; empty while it is down. */
+    /** The current process; empty while the machine is down. */
     public Optional<SimProcess> process() {
         return Optional.ofNullable(process);
     }
 
-    /** Why it could not start, if that is because its disk has no room. Empty after the next start. */
+    /**
+     * Returns the error if the node or host could not start because its disk is full. It is empty otherwise, and the
+     * next start clears it.
+     */
     public Optional<Throwable> failure() {
         return Optional.ofNullable(failure);
     }
@@ -53,7 +56,7 @@ public abstract class SimMachine {
         }
     }
 
-    /** Fills its simulated disks, or makes room again. */
+    /** Makes this machine's disks full if the argument is true, and makes space available again if it is false. */
     public abstract void fillDisks(boolean enabled);
 
     /** Like {@link #kill}, for a caller that records the fault itself. */

@@ -22,8 +22,8 @@ import reactor.core.scheduler.Scheduler;
 /**
  * Carries requests and replies between members, and between clients and members, as its {@link NetworkModel} says.
  * There is one link for each direction between two nodes, which can be cut or disturbed. A packet passes if the link is
- * whole both when it leaves and when it arrives. A reply arrives only if the process that answered still runs. Only the
- * simulation's thread may use it.
+ * intact both when it leaves and when it arrives. A reply arrives only if the process that answered still runs. Only
+ * the simulation's thread may use it.
  */
 public final class SimNetwork {
 
@@ -85,12 +85,12 @@ public final class SimNetwork {
         return new SimTransport(this, process, node);
     }
 
-    /** A production client in another process that knows these nodes. */
+    /** Creates a remote client that runs the production code and knows these nodes. */
     public <C, Q, R> RaftClient<C, Q, R> client(Codecs<C, Q, R> codecs, NodeId name, List<NodeId> nodes) {
         return SimGateway.client(codecs, this, name, nodes, ClientBounds.defaults());
     }
 
-    /** Like {@link #client}, but it knows no cluster ids, and so talks to whichever cluster answers. */
+    /** Creates a client like {@link #client} that ignores cluster ids, and so talks to whichever cluster answers. */
     public <C, Q, R> RaftClient<C, Q, R> clientWithoutIds(Codecs<C, Q, R> codecs, NodeId name, List<NodeId> nodes) {
         Scheduler world = simulation.scheduler();
         ClientGateway gateway = new LegacyClientGateway(new SimClientLinks(this, name, nodes, ""), world);
@@ -152,7 +152,7 @@ public final class SimNetwork {
         }
     }
 
-    /** Whether messages can pass from one node to another: the link is whole, and no partition separates them. */
+    /** Whether messages can pass from one node to another: the link is not cut, and no partition separates them. */
     public boolean isLinked(NodeId from, NodeId to) {
         return link(from, to).isPassable();
     }
@@ -162,12 +162,18 @@ public final class SimNetwork {
         return firewall;
     }
 
-    /** Whether a node or client can call a node, and get its answer: no rule blocks it, and both links are whole. */
+    /**
+     * Whether a node or client can call a node, and get its answer: no firewall rule blocks the call, and messages can
+     * pass in both directions.
+     */
     public boolean canCall(NodeId from, NodeId to) {
         return firewall.actionFor(from, to) == null && isLinked(from, to) && isLinked(to, from);
     }
 
-    /** Connects these nodes with each other in every way. Their links to other nodes stay as they are. */
+    /**
+     * Removes all cuts, partitions, firewall rules and slowdowns between these nodes. Their links to other nodes stay
+     * as they are.
+     */
     public void healAmong(Collection<NodeId> together) {
         firewall.openAmong(together);
         for (NodeId from : together) {
@@ -287,7 +293,7 @@ public final class SimNetwork {
         addresses.put(node, firstAddress(node) + '@' + (count + 1));
     }
 
-    /** Where a node is. */
+    /** The current address of a node. */
     public String address(NodeId node) {
         return addresses.getOrDefault(node, firstAddress(node));
     }

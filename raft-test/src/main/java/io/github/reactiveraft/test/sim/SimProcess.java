@@ -14,8 +14,8 @@ import reactor.core.scheduler.Scheduler;
  * One simulated process from start to end, with its schedulers, a clock and a random generator. After it is killed,
  * none of its tasks run.
  *
- * <p>Clocks are as wrong as Raft allows. The monotonic clock starts at any value and may run too fast or too slow. The
- * wall clock is wrong by up to an hour and may jump.
+ * <p>The clocks are deliberately inaccurate, in the ways that Raft must tolerate. The monotonic clock starts at any
+ * value and may run too fast or too slow. The wall clock is wrong by up to an hour and may jump.
  */
 public final class SimProcess {
 
@@ -102,7 +102,7 @@ public final class SimProcess {
         host.clock().jump(step.toMillis());
     }
 
-    /** Makes file operations take this many times as long, from 1; 1 is the usual speed. */
+    /** Multiplies the duration of file operations by a factor of at least 1, where 1 is the usual speed. */
     public void slowFiles(long factor) {
         fileSlowness = factor;
     }
@@ -113,8 +113,8 @@ public final class SimProcess {
     }
 
     /**
-     * Holds up a state machine that blocks, or lets it continue. Its calls count as file operations too: they take as
-     * long, and are slowed and stalled with them.
+     * Blocks the calls to a {@code BlockingStateMachine} if the argument is true, or lets them continue. Its calls
+     * count as file operations too: they take as long, and are slowed and stalled with them.
      */
     public void stallStateMachine(boolean enabled) {
         machine.stall(enabled);
@@ -135,17 +135,17 @@ public final class SimProcess {
         return io.underWay();
     }
 
-    /** A source of chance of this process, for one purpose. */
+    /** Returns a random generator for one purpose within this process, see {@link Simulation#random}. */
     public RandomGenerator random(String purpose) {
         return simulation.random(name + ' ' + purpose);
     }
 
-    /** Whether it was not killed. */
+    /** Whether this process has not been killed. */
     public boolean isAlive() {
         return !scope.isDisposed();
     }
 
-    /** Kills the process as {@code kill -9} does: between two tasks, saying goodbye to nobody. */
+    /** Kills the process between two tasks, without a graceful shutdown, as {@code kill -9} does. */
     public void kill() {
         if (isAlive()) {
             scope.dispose();

@@ -25,7 +25,7 @@ public final class SimServer {
     private int startCount;
     private long directoryId;
 
-    /** A computer with an empty disk, under a name that the network has. */
+    /** Creates a computer with an empty disk. Its id must be one of the nodes of the network. */
     public SimServer(SimNetwork network, NodeId id, StorageSettings settings) {
         this.network = network;
         this.id = id;
@@ -42,7 +42,7 @@ public final class SimServer {
         return directoryId;
     }
 
-    /** Empty while the computer is down. */
+    /** The current process; empty while the computer is down. */
     public Optional<SimProcess> process() {
         return Optional.ofNullable(process);
     }
@@ -53,9 +53,10 @@ public final class SimServer {
     }
 
     /**
-     * Begins a process, and gives a node its transport, storage, threads, clock and randomness.
+     * Starts a process, and returns the node's configuration with the transport, storage, schedulers, clock and random
+     * generator of that process. The caller starts the node.
      *
-     * @param identities is told the cluster identity whenever the storage is opened with one, or has stored one
+     * @param identities is called with the cluster identity whenever the storage finds one on opening, or writes one
      * @throws IllegalStateException if there is a process already
      */
     public <C, Q, R> RaftServer<C, Q, R> host(RaftServer<C, Q, R> node, Consumer<ClusterIdentity> identities) {

@@ -26,7 +26,9 @@ public final class SimSubmission<R> {
         this.payload = payload;
     }
 
-    /** Whether it is known if the node, as leader, has added the command to its log. */
+    /**
+     * Whether the node has either appended the command to its log as the leader, or answered with a result or an error.
+     */
     public boolean isDecided() {
         return isAccepted() || error != null || result != null;
     }
@@ -54,7 +56,10 @@ public final class SimSubmission<R> {
         return index;
     }
 
-    /** The index among the commands of the leader's log, from 1, without other entries; 0 unless accepted. */
+    /**
+     * The position of the command in the leader's log, counting only commands and starting at 1. It is 0 unless the
+     * command was {@link #isAccepted accepted}.
+     */
     public long applicationIndex() {
         return applicationIndex;
     }

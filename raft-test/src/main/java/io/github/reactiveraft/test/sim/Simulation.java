@@ -18,8 +18,8 @@ import reactor.core.scheduler.Scheduler;
  * Runs tasks in virtual time, as fast as possible, ordered by their time. Tasks of one queue with the same time run in
  * the order in which they were scheduled. Between queues, the seed decides. All randomness comes from the seed.
  *
- * <p>Only the thread that created the simulation may use it. A call from another thread throws: mostly, an operator of
- * the code under test has chosen a scheduler of its own, and the run could not be repeated.
+ * <p>Only the thread that created the simulation may use it. A call from another thread throws, because the run could
+ * not be repeated. The usual cause is that an operator of the code under test has chosen a scheduler of its own.
  */
 public final class Simulation {
 
@@ -47,21 +47,21 @@ public final class Simulation {
         this.reproduction = reproduction;
     }
 
-    /** A run that is decided by this seed. */
+    /** Creates a simulation in which this seed determines all random choices. */
     public static Simulation ofSeed(long seed) {
         return new Simulation(seed, "run it again with seed " + seed);
     }
 
     /**
-     * A run that is decided by this seed.
+     * Creates a simulation in which this seed determines all random choices.
      *
-     * @param reproduction a sentence for failures that says how to repeat the run, best a command
+     * @param reproduction the text with which failure messages explain how to repeat the run, ideally a command line
      */
     public static Simulation ofSeed(long seed, String reproduction) {
         return new Simulation(seed, reproduction);
     }
 
-    /** The seed that decides this run. */
+    /** The seed that determines all random choices of this run. */
     public long seed() {
         return seed;
     }
@@ -142,8 +142,8 @@ public final class Simulation {
     }
 
     /**
-     * Fails the run: whoever moves time gets the failure. Only the first failure counts. Its message shows the last
-     * events, unless they have nothing to do with it.
+     * Fails the run, so that every call that advances time throws an {@link AssertionError} with this cause. Only the
+     * first failure is kept. Its message shows the last events, unless the cause is that replicas differ.
      */
     public void fail(Throwable cause) {
         if (failure == null) {
@@ -167,8 +167,8 @@ public final class Simulation {
     }
 
     /**
-     * The last log lines of each node, which are in no other log, and the last {@link #foreignCall}. Starts with a line
-     * break unless empty.
+     * Returns the last log lines of each node, and the message of the last {@link #foreignCall}. The simulation
+     * captures these lines, so they appear in no other log. The text starts with a line break unless it is empty.
      */
     public String lastLogLines() {
         return foreignCall().map(refusal -> "\n" + refusal.getMessage()).orElse("") + logs.told();
@@ -193,7 +193,10 @@ public final class Simulation {
         return Optional.ofNullable(failure);
     }
 
-    /** What the last other thread that called the simulation was told. The run goes on. Any thread may ask. */
+    /**
+     * Returns the exception that was thrown at the latest call from a thread that does not own the simulation, or empty
+     * if there was no such call. Such a call does not fail the run. This method is thread-safe.
+     */
     public Optional<IllegalStateException> foreignCall() {
         return Optional.ofNullable(foreignCall);
     }

@@ -26,7 +26,7 @@ public final class Traffic {
         private long bytes;
     }
 
-    /** Nothing is counted yet. */
+    /** Creates counters that start at zero. */
     public Traffic() {}
 
     /** All requests that arrived. */
@@ -44,7 +44,7 @@ public final class Traffic {
         return requests(new Link(from, to)::equals);
     }
 
-    /** All bytes. */
+    /** The number of bytes between all members. */
     public long byteCount() {
         return counts.values().stream().mapToLong(count -> count.bytes).sum();
     }

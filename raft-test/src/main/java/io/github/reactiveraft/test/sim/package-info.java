@@ -1,6 +1,7 @@
 /**
- * Inside the test kit: a whole cluster on one thread in virtual time. The nodes are the production code. Threads,
- * clocks, randomness, network and disks are simulated. One seed decides everything, so every failure can be repeated.
+ * The simulator beneath {@link io.github.reactiveraft.test.RaftCluster}, which runs a whole cluster on one thread in
+ * virtual time. The nodes are the production code. Threads, clocks, randomness, network and disks are simulated. One
+ * seed determines every random choice, so every failure can be repeated.
  *
  * <p>All messages take the same path. A request is a {@code SimCall}, made by a member ({@code PeerCall}) or by a
  * client ({@code ClientCall}). It takes a {@code SimCallTransport}, which delays, loses or duplicates messages:
