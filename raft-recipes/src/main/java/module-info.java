@@ -1,4 +1,16 @@
-/** Locks, leader election, maps, queues and more, and adapters for libraries that need them. */
+/**
+ * Distributed locks, leader election, maps, queues and more, with adapters for ShedLock, Bucket4j and Spring
+ * Integration. Begin with these types:
+ *
+ * <ul>
+ *   <li>{@link io.github.reactiveraft.recipes.Recipes} is the entry point, from which a client gets every recipe.
+ *   <li>{@link io.github.reactiveraft.recipes.RecipeMachine} is the state machine that the members of the cluster run.
+ *   <li>{@link io.github.reactiveraft.recipes.FencedLock} runs work under a distributed lock.
+ *   <li>{@link io.github.reactiveraft.recipes.LeaderLatch} elects one of your processes.
+ *   <li>{@link io.github.reactiveraft.recipes.ReplicatedMap} is a map with versions, expiry and watches.
+ *   <li>{@link io.github.reactiveraft.recipes.DelayedQueue} delivers each item at least once.
+ * </ul>
+ */
 @SuppressWarnings({"module", "requires-automatic", "requires-transitive-automatic"})
 open module io.github.reactiveraft.recipes {
     requires transitive io.github.reactiveraft.core;

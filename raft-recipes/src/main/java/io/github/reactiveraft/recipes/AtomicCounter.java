@@ -4,7 +4,7 @@ import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.recipes.MessageTypes.Numeric;
 import reactor.core.publisher.Mono;
 
-/** A 64-bit counter. */
+/** A 64-bit counter that all clients of the cluster share. Get it from {@link Recipes#counter}. */
 public final class AtomicCounter {
 
     private final RecipeClient client;
@@ -15,14 +15,17 @@ public final class AtomicCounter {
         this.name = name;
     }
 
-    /** Returns the new value; or {@link RaftException.Rejected} if it would overflow. */
+    /**
+     * Adds to the counter atomically, and emits the new value. Fails with {@link RaftException.Rejected} if the counter
+     * would overflow.
+     */
     public Mono<Long> add(long delta) {
         return client.submit(() -> new CounterRules.Add(name, delta))
                 .map(Numeric::value)
                 .as(UserCodeBoundary::around);
     }
 
-    /** The present value. */
+    /** Reads the current value, which is 0 for a counter that was never changed. */
     public Mono<Long> get() {
         return client.read(() -> new CounterRules.Get(name)).map(Numeric::value).as(UserCodeBoundary::around);
     }

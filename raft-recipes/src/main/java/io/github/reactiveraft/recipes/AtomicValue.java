@@ -6,7 +6,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /**
- * One value with compare-and-set.
+ * A single shared value that supports compare-and-set. Get it from {@link Recipes#atomicValue}.
  *
  * @param <T> the value, up to 1 MiB
  */
@@ -20,31 +20,35 @@ public final class AtomicValue<T> {
         this.map = map;
     }
 
-    /** Empty if it is absent. */
+    /** Reads the value. Completes empty if no value is set. */
     public Mono<T> get() {
         return map.get(KEY).map(Versioned::value).as(UserCodeBoundary::around);
     }
 
-    /** Sets it, whatever it was. */
+    /** Sets the value unconditionally. */
     public Mono<Void> set(T value) {
         return map.put(KEY, value).then().as(UserCodeBoundary::around);
     }
 
-    /** Returns whether it was absent, and is set now. */
+    /** Sets the value only if none is set, and emits whether it did. */
     public Mono<Boolean> setIfAbsent(T value) {
         return map.putIfAbsent(KEY, value).hasElement().as(UserCodeBoundary::around);
     }
 
-    /** Sets it if it has the same encoding as the expected value; returns whether it did. */
+    /**
+     * Sets the value only if the current one equals the expected one, and emits whether it did. Values are compared by
+     * their encoded bytes.
+     */
     public Mono<Boolean> compareAndSet(T expected, T value) {
         return map.compareAndSet(KEY, expected, value);
     }
 
     /**
-     * Replaces the value by a function of it, and returns the new one.
+     * Atomically replaces the value with the result of a function, and emits the new value.
      *
-     * @param initial stands for an absent value
-     * @param update called again whenever somebody else was faster, so it must have no side effects
+     * @param initial is passed to the function if no value is set
+     * @param update computes the new value. It is called again if another caller changes the value first, so it must
+     *     have no side effects
      */
     public Mono<T> updateAndGet(T initial, UnaryOperator<T> update) {
         return map.get(KEY)
@@ -61,12 +65,15 @@ public final class AtomicValue<T> {
                 .as(UserCodeBoundary::around);
     }
 
-    /** Makes it absent; returns whether it was set. */
+    /** Removes the value, and emits whether there was one. */
     public Mono<Boolean> clear() {
         return map.remove(KEY);
     }
 
-    /** The value now, then after every change; empty while it is absent. Ends as {@link ReplicatedMap#watch} does. */
+    /**
+     * Emits the current value, and then the value after every change. An empty Optional means that no value is set. The
+     * stream fails in the same cases as {@link ReplicatedMap#watch()}.
+     */
     public Flux<Optional<T>> watch() {
         return map.watch(present -> present.defaultIfEmpty(new MapChange<>(KEY, Optional.empty(), 0, false))
                         .as(UserCodeBoundary::around))

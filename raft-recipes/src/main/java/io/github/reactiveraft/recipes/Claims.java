@@ -2,7 +2,9 @@ package io.github.reactiveraft.recipes;
 
 import java.util.List;
 
-/** Who holds a name and who waits for it, at one moment. */
+/**
+ * The holders of a lock or another recipe, and those who wait for it, at one moment. See {@link RecipeAdmin#claims}.
+ */
 public interface Claims {
     /** The first 1,000 holders, the oldest first. A reentrant owner is listed for each of its leases. */
     List<ClaimInfo> holders();
@@ -10,9 +12,9 @@ public interface Claims {
     /** The first 1,000 waiters, in their order. */
     List<ClaimInfo> waiters();
 
-    /** Also counts those that are not listed. */
+    /** The total number of holders, including those beyond the limit of {@link #holders}. */
     int holderCount();
 
-    /** Also counts those that are not listed. */
+    /** The total number of waiters, including those beyond the limit of {@link #waiters}. */
     int waiterCount();
 }

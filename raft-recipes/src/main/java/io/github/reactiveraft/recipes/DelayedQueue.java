@@ -17,8 +17,8 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /**
- * A queue that delivers each item at least once, to one consumer at a time, and not before its time. Items are taken in
- * the order in which they became ready.
+ * A queue that delivers each item at least once, to one consumer at a time, and not before its delay has passed. Items
+ * are taken in the order in which they became ready. Get it from {@link Recipes#queue}.
  *
  * @param <T> values, up to 1 MiB each
  */
@@ -56,12 +56,16 @@ public final class DelayedQueue<T> {
         this.codec = codec;
     }
 
-    /** Adds an item that is ready at once; returns its id. */
+    /** Adds an item that can be delivered at once, and emits its id. */
     public Mono<Long> offer(T value) {
         return offer(value, Duration.ZERO);
     }
 
-    /** Adds an item that is ready after this much of the log's time, up to 3,650 days; returns its id. */
+    /**
+     * Adds an item that can be delivered after a delay, and emits its id.
+     *
+     * @param delay up to 3,650 days, measured by the cluster's clock (the log time)
+     */
     public Mono<Long> offer(T value, Duration delay) {
         return client.submit(() ->
                         new QueueRules.Offer(name, EncodedValue.of(codec, value), Limits.millis("The delay", delay)))
@@ -69,7 +73,10 @@ public final class DelayedQueue<T> {
                 .as(UserCodeBoundary::around);
     }
 
-    /** Removes an item that is ready or delayed. Returns false if a consumer has it at the moment, or it is gone. */
+    /**
+     * Removes the item with this id if it is ready or delayed, and emits whether it did. The result is false if a
+     * consumer is handling the item, or if it is no longer in the queue.
+     */
     public Mono<Boolean> cancel(long id) {
         return client.submit(() -> new QueueSizeAndRemovalRules.Cancel(name, id))
                 .map(removed -> removed.value() > 0)
@@ -77,8 +84,8 @@ public final class DelayedQueue<T> {
     }
 
     /**
-     * Removes all items that are ready or delayed, and returns their number. Each 10,000 are an operation of their own,
-     * so items that are offered meanwhile may be removed too.
+     * Removes all items that are ready or delayed, and emits their number. This is not atomic: it removes batches of
+     * 10,000 items, so items that are offered meanwhile may be removed too.
      */
     public Mono<Long> clear() {
         return client.submit(() -> new QueueSizeAndRemovalRules.Clear(name))
@@ -89,7 +96,7 @@ public final class DelayedQueue<T> {
                 .as(UserCodeBoundary::around);
     }
 
-    /** How many items it has. */
+    /** Counts the items that are ready, delayed, and being handled. */
     public Mono<QueueSize> size() {
         return client.read(() -> new QueueSizeAndRemovalRules.Count(name))
                 .cast(QueueSize.class)
@@ -97,11 +104,12 @@ public final class DelayedQueue<T> {
     }
 
     /**
-     * The same queue, for consumers that give up on an item. They move it to another queue when its last attempt has
-     * failed, or when they take it after that. So attempts count too that ended with a crash or a cancellation. The
-     * item keeps its id, and its attempts start again.
+     * Returns a handle for the same queue whose consumers move an item to a dead-letter queue after a number of
+     * attempts. Attempts that ended with a crash or a cancellation count too. A consumer moves the item when the last
+     * attempt fails, or when it takes an item that has no attempts left. In the dead-letter queue, the item keeps its
+     * id, and its attempts are counted from the start.
      *
-     * @param attempts from 1
+     * @param attempts the maximum number of attempts for an item, at least 1
      * @param deadLetters another queue of the same cluster
      */
     public DelayedQueue<T> withDeliveryLimit(int attempts, DelayedQueue<?> deadLetters) {
@@ -114,13 +122,16 @@ public final class DelayedQueue<T> {
     }
 
     /**
-     * Takes one item after the other and handles it, until the subscriber cancels; also through outages. Subscribe
-     * several times to handle several at once.
+     * Passes one item at a time to the handler, until the subscriber cancels. It continues after an outage of the
+     * cluster. Subscribe several times to handle several items concurrently.
      *
-     * <p>An item is removed when its handler completes. If the handler or the codec fails, that is logged, and the item
-     * comes again after the delay. A call of {@link Recipes#blocking} that a timeout has cancelled keeps its item until
-     * it returns. If the session is lost or the subscriber cancels, the handler is cancelled, and the item gets its old
-     * place. A {@link LinkageError} or {@link VirtualMachineError} also ends this stream.
+     * <p>An item is removed when its handler completes. If the handler or the codec fails, the error is logged, and the
+     * item is delivered again after {@code retryDelay}. A {@link LinkageError} or {@link VirtualMachineError} also
+     * terminates this stream.
+     *
+     * <p>If a timeout in the handler cancels a call of {@link Recipes#blocking}, the item stays taken until that call
+     * returns. If the session is lost or the subscriber cancels, the handler is cancelled, and the item returns to its
+     * former position in the queue.
      *
      * @return each item whose removal the cluster has confirmed
      */

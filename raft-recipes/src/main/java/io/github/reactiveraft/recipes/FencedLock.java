@@ -12,13 +12,15 @@ import reactor.core.publisher.Mono;
 import reactor.util.context.ContextView;
 
 /**
- * A fair lock: claims are granted in the order in which the cluster got them. {@link #guard(Mono)} is the usual way to
- * use it.
+ * A distributed lock with {@link Lease#token fencing tokens}. Get it from {@link Recipes#lock}, and run work under it
+ * with {@link #guard(Mono)}. The lock is fair: requests are granted in the order in which the cluster received them.
  *
- * <p>It is reentrant by owner. Guarded work is an owner, through Reactor's context: inside it, the same lock is granted
- * at once, with the same token. Elsewhere each claim stands for itself, unless it is {@link #ownedBy} somebody. Work
- * that blocks on its own lock has no such context, and gets an {@link IllegalStateException} instead of waiting for
- * itself.
+ * <p>The lock is reentrant for its owner, which is not a thread. The work that you pass to {@code guard} is an owner,
+ * identified through Reactor's context: if it requests the same lock again, it gets it at once, with the same token.
+ * Any other request is independent of all others, unless you name its owner with {@link #ownedBy}.
+ *
+ * <p>A nested {@code block()} does not inherit Reactor's context. So if guarded work blocks to acquire its own lock, it
+ * gets an {@link IllegalStateException} instead of a deadlock.
  */
 public final class FencedLock {
 
@@ -38,8 +40,9 @@ public final class FencedLock {
     }
 
     /**
-     * The same lock for a named owner, which holds until it has released all its leases. The name counts only within
-     * one {@link Recipes}.
+     * Returns a handle for the same lock whose requests all belong to the named owner. That owner can acquire the lock
+     * repeatedly, and holds it until it has released all its leases. The same name in another {@link Recipes} instance
+     * is a different owner.
      *
      * @throws UnsupportedOperationException for the permits of a semaphore, which are not reentrant
      */
@@ -57,44 +60,55 @@ public final class FencedLock {
     }
 
     /**
-     * Waits for the lock as {@link #acquire} does, subscribes to the work, and releases when that ends or is cancelled.
+     * Runs the work while holding the lock. It waits for the lock as {@link #acquire} does, subscribes to the work, and
+     * releases the lock when the work terminates or is cancelled.
      *
-     * <p>Only the work is under the lock, not the operators after the guard: put {@code publishOn} inside. If a
-     * blocking call on one of Reactor's schedulers is cancelled, as by a timeout, the lock stays held until it has
+     * <p>Only the work is under the lock, not the operators after the guard: put {@code publishOn} inside the work. If
+     * a blocking call on one of Reactor's schedulers is cancelled, as by a timeout, the lock stays held until it has
      * returned.
      *
      * @return the work's outcome, after the release; or {@link LeaseLostException} if the lease is lost first. The work
-     *     is then cancelled before anybody else can hold, unless this process is paused
+     *     is then cancelled before anybody else can acquire the lock, unless this process is paused
      */
     public <T> Mono<T> guard(Mono<T> work) {
         return guard(lease -> work);
     }
 
-    /** Like {@link #guard(Mono)}; holds until the stream ends. */
+    /** Runs a stream under the lock like {@link #guard(Mono)}, and holds the lock until the stream ends. */
     public <T> Flux<T> guard(Flux<T> work) {
         return guardMany(lease -> work);
     }
 
-    /** Like {@link #guard(Mono)}, for work that needs the {@link Lease#token}. */
+    /**
+     * Runs work under the lock like {@link #guard(Mono)}, and passes it the lease with its {@link Lease#token fencing
+     * token}.
+     */
     public <T> Mono<T> guard(Function<Lease, ? extends Mono<T>> work) {
         return UserCodeBoundary.around(guardMany(work).singleOrEmpty());
     }
 
-    /** Like {@link #guard(Flux)}, for work that needs the {@link Lease#token}. */
+    /**
+     * Runs a stream under the lock like {@link #guard(Flux)}, and passes it the lease with its {@link Lease#token
+     * fencing token}.
+     */
     public <T> Flux<T> guardMany(Function<Lease, ? extends Publisher<T>> work) {
         return guarded(leases::forever, work);
     }
 
     /**
-     * Like {@link #guard(Function)}, but waits as {@link #tryAcquire(Duration)} does. Empty if the work was not run, or
-     * has emitted nothing.
+     * Runs work under the lock like {@link #guard(Function)}, but limits the wait for the lock as
+     * {@link #tryAcquire(Duration)} does. Completes empty if the lock was not acquired in time, or if the work emits
+     * nothing.
      */
     public <T> Mono<T> tryGuard(Duration longestWait, Function<Lease, ? extends Mono<T>> work) {
         return UserCodeBoundary.around(
                 guarded(() -> leases.atMost(longestWait), work).singleOrEmpty());
     }
 
-    /** Like {@link #tryGuard(Duration, Function)}, but subscribes to {@code otherwise} if the work was not run. */
+    /**
+     * Runs work under the lock like {@link #tryGuard(Duration, Function)}, but subscribes to {@code otherwise} if the
+     * lock was not acquired in time.
+     */
     public <T> Mono<T> tryGuard(Duration longestWait, Function<Lease, ? extends Mono<T>> work, Mono<T> otherwise) {
         return UserCodeBoundary.around(Mono.defer(() -> {
             AtomicBoolean hasRun = new AtomicBoolean();
@@ -123,25 +137,28 @@ public final class FencedLock {
     }
 
     /**
-     * Waits for the lock for as long as it takes, also through outages of the cluster. Cancelling gives up the place in
-     * line.
+     * Acquires the lock, and waits for as long as that takes, even during an outage of the cluster. Cancelling gives up
+     * the position in the queue of waiters.
      *
-     * @return a lease that the caller must release. One that an operator drops, as {@code zip} and {@code timeout} may,
-     *     is held until the session ends; a guard has no such risk
+     * @return a lease that the caller must release. If an operator such as {@code zip} or {@code timeout} drops the
+     *     lease, the lock stays held until the session ends; {@link #guard(Mono)} has no such risk
      */
     public Mono<Lease> acquire() {
         return acquired(leases::forever);
     }
 
     /**
-     * Like {@link #acquire}, but empty if others hold the lock or wait for it. An outage is an error, after which the
-     * lock is not held.
+     * Acquires the lock if it is available now, and completes empty if others hold it or wait for it. The caller must
+     * release the lease, as with {@link #acquire}. If the cluster is unavailable, this fails, and the lock is not held.
      */
     public Mono<Lease> tryAcquire() {
         return tryAcquire(Duration.ZERO);
     }
 
-    /** Like {@link #tryAcquire()}, but waits in line for at most this long; in any case for the cluster's answer. */
+    /**
+     * Acquires the lock like {@link #tryAcquire()}, but waits up to this long for it before completing empty. The call
+     * always waits for the cluster's answer to its request, so it can take longer.
+     */
     public Mono<Lease> tryAcquire(Duration longestWait) {
         return acquired(() -> leases.atMost(longestWait));
     }

@@ -14,10 +14,11 @@ import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
 
 /**
- * Several locks for one piece of work. They are taken one after the other in the order of their names, so callers
- * cannot deadlock, in whichever order they name them. A caller holds the first locks while it waits for the next.
+ * Several locks that are held together for one piece of work. Get it from {@link Recipes#locks(String...)}. The locks
+ * are always acquired in the sorted order of their names, so callers that list them in different orders cannot
+ * deadlock. A caller holds the first locks while it waits for the next.
  *
- * <p>That order does not cover a lock that the caller holds already, or one that the work takes later.
+ * <p>A deadlock is still possible with a lock that the caller already holds, or that the work acquires later.
  */
 public final class FencedLocks {
     static final int MOST_LOCKS = 64;
@@ -34,18 +35,25 @@ public final class FencedLocks {
     /** One way to hold one lock during some work. */
     private interface Guard<T> extends BiFunction<FencedLock, Function<Lease, Mono<T>>, Mono<T>> {}
 
-    /** Like {@link FencedLock#guard(Mono)}, with all the locks. The loss of any of them cancels the work. */
+    /**
+     * Runs the work while holding all the locks, like {@link FencedLock#guard(Mono)}. Losing any of them cancels the
+     * work.
+     */
     public <T> Mono<T> guard(Mono<T> work) {
         return guard(leases -> work);
     }
 
-    /** Like {@link #guard(Mono)}, for work that needs the tokens. It gets the lease of each name. */
+    /**
+     * Runs work under all the locks like {@link #guard(Mono)}, and passes it their leases by lock name, so that it can
+     * use their fencing tokens.
+     */
     public <T> Mono<T> guard(Function<Map<String, Lease>, ? extends Mono<T>> work) {
         return guarded((lock, inner) -> lock.guard(inner), work);
     }
 
     /**
-     * Like {@link #guard(Function)}, but waits at most this long for all locks together. Empty if the work was not run.
+     * Runs work under all the locks like {@link #guard(Function)}, but waits at most this long for them in total.
+     * Completes empty if they were not acquired in time, or if the work emits nothing.
      */
     public <T> Mono<T> tryGuard(Duration longestWait, Function<Map<String, Lease>, ? extends Mono<T>> work) {
         return UserCodeBoundary.around(Mono.defer(() -> {

@@ -3,8 +3,11 @@ package io.github.reactiveraft.recipes;
 import io.github.reactiveraft.api.RaftException;
 
 /**
- * A fair lock for many readers or one writer: a reader waits behind a waiting writer. An owner that writes may also
- * read. An owner that only reads and asks to write gets {@link RaftException.Rejected}, as it would wait for itself.
+ * A distributed lock for many readers or one writer. Get it from {@link Recipes#readWriteLock}. It is fair, so a new
+ * reader queues behind a waiting writer.
+ *
+ * <p>The owner of the write lock may also acquire the read lock. A read lock cannot be upgraded: an owner that holds
+ * only the read lock and requests the write lock gets {@link RaftException.Rejected}, because it would wait for itself.
  */
 public final class FencedReadWriteLock {
 
@@ -18,12 +21,12 @@ public final class FencedReadWriteLock {
         this.name = name;
     }
 
-    /** Shared with other readers. */
+    /** Returns the read lock, which many owners can hold at the same time. */
     public FencedLock readLock() {
         return new FencedLock(leases, PermitRules.Permits.of(name, ALL, 1, ""), true);
     }
 
-    /** Exclusive. */
+    /** Returns the write lock, which excludes all other readers and writers. */
     public FencedLock writeLock() {
         return new FencedLock(leases, PermitRules.Permits.of(name, ALL, ALL, ""), true);
     }

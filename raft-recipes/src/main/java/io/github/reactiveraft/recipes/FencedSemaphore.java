@@ -4,7 +4,10 @@ import io.github.reactiveraft.api.RaftException;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** A fair semaphore: a small claim waits behind a large one. The permits of a lost session come back. */
+/**
+ * A distributed semaphore. Get it from {@link Recipes#semaphore}. It is fair, so a request for few permits waits behind
+ * an earlier request for many. If a client's session is lost, its permits become available again.
+ */
 public final class FencedSemaphore {
 
     private final RecipeClient client;
@@ -21,20 +24,22 @@ public final class FencedSemaphore {
     }
 
     /**
-     * So many permits, which are taken and given back together, as a lock that is not reentrant.
+     * Returns a lock that acquires and releases this many permits together. That lock is not reentrant.
      *
-     * @param count from 1 to the number of permits that this client has named, also after a {@link #resize}
+     * @param count from 1 to the number that this client passed to {@link Recipes#semaphore}, even after a
+     *     {@link #resize}
      */
     public FencedLock permits(int count) {
         return new FencedLock(leases, PermitRules.Permits.of(name, capacity, count, ""), false);
     }
 
     /**
-     * Sets the number of permits for all clients, whichever number they name, until {@link #resetSize}. New permits go
-     * to waiters at once. If there are fewer now, holders keep theirs, and waiters wait until enough are back.
+     * Sets the total number of permits for all clients. Until {@link #resetSize}, this overrides the number that they
+     * pass to {@link Recipes#semaphore}. Additional permits go to waiters at once. If the number shrinks, holders keep
+     * their permits, and waiters wait until enough are released.
      *
-     * @param permits from 1
-     * @return {@link RaftException.Rejected} if a claim waits for more permits than that
+     * @param permits the new total, at least 1
+     * @return fails with {@link RaftException.Rejected} if a waiting request needs more permits than the new total
      */
     public Mono<Void> resize(int permits) {
         return client.submit(() -> {
@@ -45,7 +50,10 @@ public final class FencedSemaphore {
                 .as(UserCodeBoundary::around);
     }
 
-    /** Lets the number that clients name count again; {@link RaftException.Rejected} while a permit is held. */
+    /**
+     * Undoes {@link #resize}, so that the number that clients pass to {@link Recipes#semaphore} applies again. Fails
+     * with {@link RaftException.Rejected} if the semaphore was resized and a permit is held.
+     */
     public Mono<Void> resetSize() {
         return client.submit(() -> new PermitRules.Resize(name, 0)).then().as(UserCodeBoundary::around);
     }

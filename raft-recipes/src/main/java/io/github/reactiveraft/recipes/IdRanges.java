@@ -3,16 +3,19 @@ package io.github.reactiveraft.recipes;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** Numbers that are given out once, in ranges. Those that a process does not use are lost. */
+/**
+ * A generator of unique ids, which it reserves in ranges. Get it from {@link Recipes#ids}. Ids that a process reserves
+ * but does not use are never given out again, so there can be gaps.
+ */
 public final class IdRanges {
 
     private final AtomicCounter lastId;
 
     /**
-     * Consecutive numbers.
+     * A range of consecutive ids.
      *
-     * @param first the least
-     * @param last the greatest
+     * @param first the smallest id, inclusive
+     * @param last the largest id, inclusive
      */
     public record Range(long first, long last) {}
 
@@ -20,7 +23,12 @@ public final class IdRanges {
         this.lastId = lastId;
     }
 
-    /** The next so many numbers, from 1. They are greater than all that were given out before. */
+    /**
+     * Reserves a range of consecutive ids, which are greater than all that were reserved before. The first id ever is
+     * 1.
+     *
+     * @param count the number of ids, at least 1
+     */
     public Mono<Range> reserve(long count) {
         return Mono.defer(() -> {
                     Limits.check("The number of ids", count, 1, Long.MAX_VALUE);
@@ -29,7 +37,10 @@ public final class IdRanges {
                 .as(UserCodeBoundary::around);
     }
 
-    /** Endless, growing numbers, at one command for each range of this size. */
+    /**
+     * Emits an endless stream of increasing ids. It reserves {@code rangeSize} ids at a time, with one command to the
+     * cluster for each range.
+     */
     public Flux<Long> stream(int rangeSize) {
         return reserve(rangeSize)
                 .flatMapMany(range -> Flux.range(0, rangeSize).map(offset -> range.first() + offset))

@@ -8,7 +8,10 @@ import org.reactivestreams.Publisher;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** Elects one of the application's processes: the one that has waited longest. It is not the cluster's own leader. */
+/**
+ * Leader election among the processes of your application. Get it from {@link Recipes#leaderLatch}. The candidate that
+ * has waited longest becomes the leader. This is unrelated to the Raft leader of the cluster.
+ */
 public final class LeaderLatch {
 
     private final LeaseAcquirer leases;
@@ -21,11 +24,11 @@ public final class LeaderLatch {
 
     /**
      * Joins the election, and runs the work while this candidate leads. If the lease is lost or revoked, the work is
-     * cancelled, and the candidate joins it again. It steps down for good when the work ends, the lease is released or
-     * the subscriber cancels.
+     * cancelled, and the candidate rejoins the election. It steps down for good when the work ends, the lease is
+     * released or the subscriber cancels.
      *
-     * @param candidate what {@link #leader} tells others, such as an address; up to 4 KiB
-     * @param work called for each time that the candidate leads
+     * @param candidate the text that {@link #leader} reports for this candidate, such as an address; up to 4 KiB
+     * @param work is called each time that the candidate becomes the leader
      */
     public <T> Flux<T> lead(String candidate, Function<Lease, ? extends Publisher<T>> work) {
         return Flux.defer(() -> leases.keep(
@@ -34,14 +37,20 @@ public final class LeaderLatch {
                 .as(UserCodeBoundary::around);
     }
 
-    /** The candidate that leads; empty if none does. To act as the leader, use {@link #lead} instead. */
+    /**
+     * Reads which candidate is the leader, and completes empty if there is none. To act as the leader, use
+     * {@link #lead} instead.
+     */
     public Mono<String> leader() {
         return leases.holders(name)
                 .flatMap(notes -> Mono.justOrEmpty(first(notes)))
                 .as(UserCodeBoundary::around);
     }
 
-    /** The leader now and after changes, also through outages. A leader of a moment may be skipped. */
+    /**
+     * Emits the current leader, and then each new one; an empty Optional means that there is none. The stream continues
+     * after an outage of the cluster. It may skip a candidate that was the leader only briefly.
+     */
     public Flux<Optional<String>> leaders() {
         return UserCodeBoundary.around(leases.followHolders(name).map(LeaderLatch::first));
     }

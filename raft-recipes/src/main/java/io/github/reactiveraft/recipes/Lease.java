@@ -14,8 +14,8 @@ import reactor.core.publisher.Sinks;
 import reactor.core.scheduler.Scheduler;
 
 /**
- * The right to a lock, to permits, to the lead or to an item of a queue. It lasts until it is released or revoked, or
- * its session is lost. For any thread.
+ * A client's hold on a lock, on permits of a semaphore, on leadership, or on an item of a queue. It lasts until it is
+ * released or revoked, or until the client's session is lost. Thread-safe.
  */
 public final class Lease {
 
@@ -47,33 +47,40 @@ public final class Lease {
     }
 
     /**
-     * The fencing token: the log index of the grant. Where one holds at a time, a later holder has a greater one. Send
-     * it with each write, and let the storage refuse a token that is less than one it has seen: that also stops a write
-     * that is already on its way. Readers, and the holders of a semaphore, hold together with different tokens.
+     * Returns the fencing token, which is the log index at which this lease was granted. For an exclusive lock or
+     * leadership, each later holder has a greater token.
+     *
+     * <p>Send the token with each write to an external storage, and let that storage reject a token that is smaller
+     * than one it has seen. This stops even a write that was sent before the lease was lost. Note that the holders of a
+     * read lock or a semaphore have different tokens at the same time.
      */
     public long token() {
         return token.get();
     }
 
     /**
-     * Whether it holds at this moment. It reads the clock, so it is right also just after a long pause of the process.
+     * Whether this lease is held at this moment. This checks the clock, so the answer is correct even just after a long
+     * pause of the process.
      */
     public boolean isHeld() {
         return token.get() > 0 && !hasEnded.get() && session.isLive();
     }
 
     /**
-     * Completes when it is not held any more: because it is revoked, its session is lost or closed, or by
-     * {@link #release}.
+     * Completes when this lease is no longer held: it was {@link #release released} or revoked, or its session was lost
+     * or closed.
      */
     public Mono<Void> lost() {
         return UserCodeBoundary.around(ended().publishOn(signals));
     }
 
     /**
-     * Gives it back, once, however often this is called. Completes when the cluster has confirmed it, or an attempt
-     * ends after the session is lost; never fails. A cancelled release goes on. If a call of {@link Recipes#blocking}
-     * is running, this completes at once, and the lease is given back when that has returned.
+     * Releases this lease. Repeated calls release it only once, and cancelling the subscription does not stop the
+     * release.
+     *
+     * <p>The Mono never fails. It completes when the cluster has confirmed the release or, if the session is lost, when
+     * the current attempt ends. If a call of {@link Recipes#blocking} is running under this lease, the Mono completes
+     * at once, and the lease is released when that call returns.
      */
     public Mono<Void> release() {
         return UserCodeBoundary.around(release);

@@ -3,8 +3,8 @@ package io.github.reactiveraft.recipes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A {@link Lease} ended before its work did. The work was cancelled and may be half done; somebody else may hold by
- * now.
+ * Signals that a {@link Lease} ended before the work under it had finished. The work was cancelled and may be partly
+ * done. Another client may already hold the lock, permits or item.
  */
 public final class LeaseLostException extends RuntimeException {
 

@@ -19,11 +19,13 @@ import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 
 /**
- * A copy of a map in this process, which follows the map until it is closed. If it may have missed a change, it keeps
- * its entries and is not {@link #isCurrent current}, until it has read the map again and replaced them in one step.
+ * A local copy of a {@link ReplicatedMap}, which keeps itself up to date until it is closed. Get it from
+ * {@link ReplicatedMap#cache}. If it may have missed a change, it reloads the map and replaces all entries in one step.
+ * Until then, it serves the old entries, and {@link #isCurrent} is false.
  *
  * <p>Its reads are not linearizable: a change arrives a moment after it was acknowledged, and those of a transaction
- * arrive one by one. For any thread; no method blocks. All callers get the same values, so do not modify them.
+ * arrive one by one. It is thread-safe, and no method blocks. All callers get the same value objects, so do not modify
+ * them.
  *
  * @param <V> values
  */
@@ -90,7 +92,7 @@ public final class MapCache<V> implements AutoCloseable {
     }
 
     /**
-     * Empty if the copy has no such key.
+     * Returns the cached value of a key with its version, or empty if the cache has no such key.
      *
      * @throws IllegalArgumentException if the key is outside the part of the map that is copied
      */
@@ -99,7 +101,7 @@ public final class MapCache<V> implements AutoCloseable {
         return Optional.ofNullable(copy.entries().get(key));
     }
 
-    /** The entries of this moment, in the order of their keys. The result is immutable, and costs nothing to make. */
+    /** Returns an immutable snapshot of the cached entries, sorted by key. This is cheap, because nothing is copied. */
     public SortedMap<String, Versioned<V>> entries() {
         // The library's firstEntry and lastEntry throw if the map is empty, so it must not pass as a NavigableMap.
         return Collections.unmodifiableSortedMap(copy.entries());
@@ -107,8 +109,8 @@ public final class MapCache<V> implements AutoCloseable {
 
     /**
      * Whether the copy is complete and its watch is running. It is false from the failure of the watch until the map is
-     * read again, and after the cache has ended. The loss of the cluster takes up to the client's timeout to be
-     * noticed.
+     * read again, and after the cache has ended. If the cluster becomes unreachable, it can take up to the client's
+     * timeout until this becomes false.
      */
     public boolean isCurrent() {
         return copy.isCurrent();

@@ -3,12 +3,12 @@ package io.github.reactiveraft.recipes;
 import java.util.Optional;
 
 /**
- * What a watcher learns about a key of a map.
+ * A change of one key, as emitted by {@link ReplicatedMap#watch()}.
  *
  * @param key the key
- * @param value empty if the key is gone
+ * @param value the new value, or empty if the key was removed
  * @param version the log index of the change
- * @param isExpired whether it is gone because its time to live is over, or its session has ended
+ * @param isExpired whether the key was removed because its time to live expired, or its session ended
  * @param <V> values
  */
 public record MapChange<V>(String key, Optional<V> value, long version, boolean isExpired) {}

@@ -5,7 +5,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 
 /**
- * The first entries of a map, as they were at one moment. Immutable.
+ * One page of the entries of a map, all read at the same moment. See {@link ReplicatedMap#page}. Immutable.
  *
  * @param <V> values
  */
@@ -18,14 +18,15 @@ public final class MapPage<V> {
         this.hasMore = hasMore;
     }
 
-    /** In the order of their keys. There may be fewer than were asked for, also if more follow. */
+    /** The entries of this page, sorted by key. There may be fewer than requested, even if more pages follow. */
     public NavigableMap<String, Versioned<V>> entries() {
         return entries;
     }
 
     /**
-     * What to pass to {@link ReplicatedMap#after} for the next page; empty on the last one. It is the last key of this
-     * page, so it holds nothing in the cluster, and stays valid in any process and after any change.
+     * Returns the key to pass to {@link ReplicatedMap#after} for the next page, or empty if this is the last page. The
+     * cursor is simply the last key of this page. So it uses no resources in the cluster, and stays valid in any
+     * process and after any change.
      */
     public Optional<String> cursor() {
         return hasMore ? Optional.of(entries.lastKey()) : Optional.empty();

@@ -12,11 +12,13 @@ import java.util.function.Supplier;
 import reactor.core.publisher.Mono;
 
 /**
- * Conditions and writes on the keys of one or more maps. If all conditions are met, the cluster applies all writes in
- * one step, and otherwise none. Conditions see the state before the writes, in whichever order they were added.
+ * An atomic transaction of conditions and writes on the keys of one or more maps. Get it from
+ * {@link Recipes#transaction}. If all conditions are met, the cluster applies all writes in one step, and otherwise
+ * none. Conditions see the state before the writes, in whichever order they were added.
  *
- * <p>A transaction has at most 1,000 conditions and writes, with 4 MiB of names, keys and values, and writes each key
- * once. Each method adds to this object, which is for one thread; the result of {@link #commit} is for any.
+ * <p>A transaction has at most 1,000 conditions and writes, with 4 MiB of names, keys and values, and may write each
+ * key only once. Each method adds to this object, which is not thread-safe. The Mono that {@link #commit} returns can
+ * be used on any thread.
  */
 public final class MapTransaction {
     private static final SessionRules.Id WITHOUT_SESSION = new SessionRules.Id(0, 0);
@@ -63,18 +65,18 @@ public final class MapTransaction {
         return this;
     }
 
-    /** Writes a key that stays. */
+    /** Adds a write of a key that does not expire. */
     public <V> MapTransaction put(ReplicatedMap<V> map, String key, V value) {
         return write(() -> new TransactionRules.Put(nameOf(map, key), key, map.encode(value), 0, false));
     }
 
-    /** Writes a key that expires. */
+    /** Adds a write of a key that expires after the time to live. */
     public <V> MapTransaction put(ReplicatedMap<V> map, String key, V value, Duration timeToLive) {
         return write(() -> new TransactionRules.Put(
                 nameOf(map, key), key, map.encode(value), ReplicatedMap.millis(timeToLive), false));
     }
 
-    /** Writes a key that ends with the session, see {@link ReplicatedMap#putEphemeral}. */
+    /** Adds a write of a key that is removed when the session ends, see {@link ReplicatedMap#putEphemeral}. */
     public <V> MapTransaction putEphemeral(ReplicatedMap<V> map, String key, V value) {
         return write(() -> new TransactionRules.Put(nameOf(map, key), key, map.encode(value), 0, true));
     }
@@ -85,11 +87,12 @@ public final class MapTransaction {
     }
 
     /**
-     * The transaction as it is now. Each subscription runs it anew.
+     * Commits the conditions and writes that were added before this call. Each subscription runs the transaction again.
      *
-     * @return the version that all written keys have; empty if a condition on a key is not met. Nothing is written
-     *     either after {@link LeaseLostException}, for a lease that is not held, or {@link RaftException.Rejected}, for
-     *     a transaction that would exceed the quota
+     * <p>It fails with {@link LeaseLostException} if a lease given to {@link #ifHeld} is not held, and with
+     * {@link RaftException.Rejected} if it would exceed the quota. Nothing is written in either case.
+     *
+     * @return the new version of all written keys; or empty, with nothing written, if a condition on a key is not met
      */
     public Mono<Long> commit() {
         List<Lease> held = List.copyOf(leases);

@@ -1,13 +1,13 @@
 package io.github.reactiveraft.recipes;
 
-/** A name that is in use, see {@link RecipeAdmin#names}. */
+/** The name and size of a recipe that is in use, see {@link RecipeAdmin#names}. */
 public interface NameInfo {
     /** The name with its kind. */
     RecipeName name();
 
-    /** The keys of a map, the items of a queue, or the holders of a lock, semaphore, latch or service. */
+    /** The number of keys of a map, of items of a queue, or of holders of a lock, semaphore, latch or service. */
     long entryCount();
 
-    /** What its entries count towards the quota. */
+    /** The number of bytes that the entries of this recipe count towards the {@link RecipeQuota quota}. */
     long byteCount();
 }

@@ -1,11 +1,11 @@
 package io.github.reactiveraft.recipes;
 
-/** The items of a {@link DelayedQueue} at one moment. */
+/** The numbers of items in a {@link DelayedQueue} at one moment. */
 public interface QueueSize {
     /** Items that wait for a consumer. */
     long readyCount();
 
-    /** Items that wait for their time, also for that of another attempt. */
+    /** Items whose delay has not passed yet, including those that wait for a retry. */
     long delayedCount();
 
     /** Items that consumers are handling. */

@@ -2,17 +2,17 @@ package io.github.reactiveraft.recipes;
 
 import java.time.Duration;
 
-/** The answer of a {@link RateLimiter}, with what the headers of an HTTP response need. */
+/** The result of {@link RateLimiter#attempt}, with the values for HTTP headers such as {@code Retry-After}. */
 public interface RateDecision {
     /** Whether the permits were taken. */
     boolean isAllowed();
 
-    /** The whole permits that the bucket has after this call. */
+    /** The number of permits left in the bucket after this call, rounded down. */
     long remaining();
 
     /**
-     * How long until the bucket has the permits that were refused, if nobody takes any; zero if they were taken. It
-     * includes half a percent for the difference between the log's time and the caller's.
+     * How long to wait until the refused permits are available, if nobody else takes any; zero if the request was
+     * allowed. It includes a margin of 0.5% for the drift between the cluster's clock and the caller's.
      */
     Duration retryAfter();
 }

@@ -5,10 +5,11 @@ import java.time.Duration;
 import reactor.core.publisher.Mono;
 
 /**
- * A token bucket that all processes share. It is full at first, and is filled by the log's time.
+ * A rate limiter whose token bucket all processes share. Get it from {@link Recipes#rateLimiter}. The bucket starts
+ * full, and is refilled according to the cluster's clock (the log time).
  *
- * <p>To change a limit, use the same name with another rate. That applies from the first call on, and the permits that
- * were used count against it, up to the size of the new bucket.
+ * <p>To change a limit, use the same name with another rate. The new rate applies from the first call that uses it.
+ * Permits that were already used are deducted from the new bucket, up to its size.
  */
 public final class RateLimiter {
     private final RecipeClient client;
@@ -28,11 +29,11 @@ public final class RateLimiter {
     }
 
     /**
-     * Reserves the permits if they will be there within this time, and waits for them. Cancelling does not give them
-     * back.
+     * Reserves the permits if they will be available within this time, and waits for them. Cancelling does not give
+     * them back.
      *
      * @param permits from 1 to the size of the bucket
-     * @return true when they may be used; or false at once, and nothing is taken
+     * @return true once the permits may be used; or false at once, without taking any, if the wait would be too long
      */
     public Mono<Boolean> tryAcquire(long permits, Duration longestWait) {
         Mono<Long> exact =
@@ -44,14 +45,17 @@ public final class RateLimiter {
                 .map(wait -> wait >= 0));
     }
 
-    /** Like {@link #tryAcquire(long)}, but also tells what remains, and when to try again. */
+    /** Tries to take the permits like {@link #tryAcquire(long)}, and also reports how many remain and when to retry. */
     public Mono<RateDecision> attempt(long permits) {
         return client.submit(() -> take(permits, Duration.ZERO))
                 .cast(RateDecision.class)
                 .as(UserCodeBoundary::around);
     }
 
-    /** The whole permits that the bucket has now. It is a command, because only commands know the present time. */
+    /**
+     * Emits the number of permits in the bucket now, rounded down. This writes a command to the log, because only
+     * commands know the current time.
+     */
     public Mono<Long> remaining() {
         return client.submit(() -> new TokenBucketRules.Take(name, rate, 0, 0))
                 .map(RateDecision::remaining)

@@ -8,11 +8,11 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * What a request to the recipes touches, for a server that gives permissions by name. Immutable.
+ * Describes which recipes a request accesses and how, so that a server can grant permissions by name. Immutable.
  *
  * <p>A client that is limited to some prefixes may send a request if each of its {@link #names} starts with one of
- * them. Requests about a session, such as a renewal or a release, have no names: whoever may write and knows the
- * numbers of a session can act for it.
+ * them. Requests about a session, such as a renewal or a release, have no names: whoever may write and knows the two
+ * numbers that identify a session can act for it.
  */
 public final class RecipeAccess {
     /** Only a client without a limit passes with this name. */
@@ -30,7 +30,7 @@ public final class RecipeAccess {
         this.isAdministrative = isAdministrative;
     }
 
-    /** Of a command or a query that the codecs of {@link RecipeMachine} have decoded. */
+    /** Returns the access needed by a command or a query that the codecs of {@link RecipeMachine} have decoded. */
     public static RecipeAccess of(RecipeMessage request) {
         if (!(request instanceof Request known)) {
             throw new IllegalArgumentException(request.getClass().getName() + " is no command or query of the recipes");
@@ -39,35 +39,44 @@ public final class RecipeAccess {
                 known.touched(), known instanceof Command, known instanceof MessageTypes.Administrative);
     }
 
-    /** Of an encoded command; throws {@link IllegalArgumentException} if it is malformed. The buffer stays as it is. */
+    /**
+     * Returns the access needed by an encoded command. The buffer is not modified.
+     *
+     * @throws IllegalArgumentException if the command is malformed
+     */
     public static RecipeAccess ofCommand(ByteBuffer encoded) {
         return of(Schema.CODEC.of(Command.class).decode(encoded));
     }
 
-    /** Of an encoded query; throws {@link IllegalArgumentException} if it is malformed. The buffer stays as it is. */
+    /**
+     * Returns the access needed by an encoded query. The buffer is not modified.
+     *
+     * @throws IllegalArgumentException if the query is malformed
+     */
     public static RecipeAccess ofQuery(ByteBuffer encoded) {
         return of(Schema.CODEC.of(Query.class).decode(encoded));
     }
 
-    /** Of a watch of this topic. The empty topic stands for a watch of all changes. */
+    /** Returns the access needed to watch this topic. The empty topic stands for a watch of all changes. */
     public static RecipeAccess ofTopic(String topic) {
         return new RecipeAccess(ClaimRules.Granted.isTopic(topic) ? List.of() : List.of(topic), false, false);
     }
 
     /**
-     * The names as applications give them, without their kinds. A listing has its prefix here, and a request that may
-     * concern any name has the empty name.
+     * The names of the recipes that the request accesses, without their kinds: {@code invoice/17} for
+     * {@code lock/invoice/17}. For a request that lists names, this contains its prefix. For a request that may access
+     * any name, it contains the empty string.
      */
     public List<String> names() {
         return names;
     }
 
-    /** Whether it is a command; otherwise it only reads. */
+    /** Whether the request is a command. Other requests only read. */
     public boolean isWrite() {
         return isWrite;
     }
 
-    /** Whether it is a command that revokes, or sets the quota. */
+    /** Whether the request revokes leases or sessions, or sets the quota. */
     public boolean isAdministrative() {
         return isAdministrative;
     }

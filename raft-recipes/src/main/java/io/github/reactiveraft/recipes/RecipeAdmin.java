@@ -8,8 +8,8 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /**
- * Shows what the recipes hold, and takes leases away. Get it from {@link Recipes#admin}. It opens no session. For any
- * thread.
+ * Lets operators inspect the recipes and their sessions, and revoke leases. Get it from {@link Recipes#admin}. It opens
+ * no session. Thread-safe.
  *
  * <p>A member that knows only command version 1 answers these calls with {@link RaftException.Rejected}.
  */
@@ -21,8 +21,9 @@ public final class RecipeAdmin {
     }
 
     /**
-     * The names of all kinds that start with a prefix and have data, holders or waiters, sorted by kind and name. They
-     * are read in pages as the subscriber requests them, so later ones may be of a later moment.
+     * Lists the recipes of all kinds whose names start with a prefix, and that have data, holders or waiters. They are
+     * sorted by kind and name. The list is read in pages as the subscriber requests them, so it is not a snapshot of
+     * one moment.
      */
     public Flux<NameInfo> names(String prefix) {
         return Flux.fromIterable(RecipeName.kinds())
@@ -30,7 +31,7 @@ public final class RecipeAdmin {
                 .as(UserCodeBoundary::around);
     }
 
-    /** Like {@link #names(String)}, for one of {@link RecipeName#kinds}. */
+    /** Lists recipes like {@link #names(String)}, but only those of one of the {@link RecipeName#kinds kinds}. */
     public Flux<NameInfo> names(String kind, String prefix) {
         Function<String, Mono<NameListingRules.Names>> page = from -> client.read(
                 () -> new NameListingRules.ListNames(RecipeName.of(kind, prefix).stored(), from));
@@ -40,7 +41,10 @@ public final class RecipeAdmin {
                 .as(UserCodeBoundary::around);
     }
 
-    /** Who holds a lock, semaphore, latch or service, or handles items of a queue; and who waits for that. */
+    /**
+     * Reads the holders and waiters of a lock, semaphore, latch or service. For a queue, these are the consumers that
+     * are handling an item, and those that wait for one.
+     */
     public Mono<Claims> claims(RecipeName name) {
         return client.read(() -> new SessionInspectionRules.ListClaims(name.stored()))
                 .cast(Claims.class)
@@ -57,7 +61,7 @@ public final class RecipeAdmin {
                 .as(UserCodeBoundary::around);
     }
 
-    /** How full the state is. */
+    /** Reads how much of their quota the recipes use. */
     public Mono<RecipeUsage> usage() {
         return client.read(QuotaRules.GetShares::new)
                 .<RecipeUsage>map(QuotaRules.Shares::used)
@@ -65,19 +69,23 @@ public final class RecipeAdmin {
     }
 
     /**
-     * Takes a name away from all its present holders. They are told at once, and their work is cancelled. The name
-     * passes on within their session timeout, when even a holder that is cut off has stopped trusting its lease.
+     * Revokes the leases of all current holders of a lock or another recipe. The holders are notified at once, and
+     * their work is cancelled. The next waiter gets its lease within their session timeout, when even a holder that is
+     * cut off from the cluster has stopped trusting its own.
      *
-     * <p>The holders keep their other leases, and may get in line again. A holder whose session has no
-     * {@link SessionInfo#openedAt} loses the whole session.
+     * <p>The holders keep their other leases, and may request this one again. As an exception, a holder loses its whole
+     * session if {@link SessionInfo#openedAt} is empty for that session.
      *
-     * @return empty if nobody holds it
+     * @return what was revoked, or empty if there is no holder
      */
     public Mono<Revocation> revoke(RecipeName name) {
         return revoked(() -> new RevocationRules.RevokeHolders(name.stored(), RevocationRules.ANY_TOKEN), 1);
     }
 
-    /** Like {@link #revoke(RecipeName)}, but only for holders with this token, so that no successor is hit. */
+    /**
+     * Revokes leases like {@link #revoke(RecipeName)}, but only those with this fencing token, so that a later holder
+     * is not affected by mistake.
+     */
     public Mono<Revocation> revoke(RecipeName name, long token) {
         return revoked(
                 () -> {
@@ -88,21 +96,22 @@ public final class RecipeAdmin {
     }
 
     /**
-     * Takes all leases from a session, as {@link #revoke(RecipeName)} does. If its process lives, its waiters,
-     * candidates, instances and consumers go on with a new session.
+     * Revokes all leases of a session, in the same way as {@link #revoke(RecipeName)}. If the client's process is still
+     * running, its waiting requests, election candidates, service instances and queue consumers continue with a new
+     * session.
      *
-     * @return empty if there is no such session
+     * @return what was revoked, or empty if there is no such session
      */
     public Mono<Revocation> revokeSession(long session) {
         return revoked(() -> new RevocationRules.RevokeSession(session, false), 0);
     }
 
     /**
-     * Ends a session, and passes its leases on at once. Use it only if you know that its process is dead: otherwise the
-     * holder works beside its successor until it is told, or for two thirds of its session timeout if it is cut off.
-     * Only the fencing tokens protect against that.
+     * Ends a session, and makes its leases available to others at once. Use it only if you know that the client's
+     * process is dead. Otherwise the old and the new holder work at the same time: until the old one is notified, or
+     * for two thirds of its session timeout if it is cut off. Only fencing tokens protect against that.
      *
-     * @return empty if there is no such session
+     * @return what was revoked, or empty if there is no such session
      */
     public Mono<Revocation> unsafeEndSession(long session) {
         return revoked(() -> new RevocationRules.RevokeSession(session, true), 0);

@@ -20,8 +20,8 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /**
- * The state machine behind all {@link Recipes}. Run it on each member; a client in another process takes one for its
- * codecs.
+ * The state machine that implements all {@link Recipes}. Run one on each member of the cluster. A remote client also
+ * needs an instance, but uses only its codecs.
  */
 @SuppressWarnings("exports")
 public final class RecipeMachine
@@ -42,7 +42,7 @@ public final class RecipeMachine
     private RecipeState store = emptyStore();
     private volatile RecipeUsage usage = QuotaRules.usage(store);
 
-    /** An empty state. */
+    /** Creates a state machine without any data. */
     public RecipeMachine() {
         this(NEWEST_VERSION);
     }
@@ -52,7 +52,7 @@ public final class RecipeMachine
         this.commandVersion = commandVersion;
     }
 
-    /** How full the state of this member is, for a meter. For any thread; never blocks. */
+    /** Returns how much of the quota is used on this member, for metrics. It is thread-safe, and never blocks. */
     public RecipeUsage usage() {
         return usage;
     }
@@ -148,7 +148,7 @@ public final class RecipeMachine
                 .then();
     }
 
-    /** For {@code raft-rocksdb} only; it is no part of the API. */
+    /** Gives {@code raft-rocksdb} access to the state. This method is not part of the public API. */
     @Override
     public StoredState<RecipeMessage, RecipeMessage> storedState() {
         return new RecipesOnDisk(this);

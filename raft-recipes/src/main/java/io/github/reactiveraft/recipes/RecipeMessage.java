@@ -1,6 +1,7 @@
 package io.github.reactiveraft.recipes;
 
 /**
- * What {@link Recipes} and {@link RecipeMachine} exchange. Applications only name this type; they do not implement it.
+ * The type of the commands, queries and results that {@link Recipes} and {@link RecipeMachine} exchange. Applications
+ * use it only as a type argument, and do not implement it.
  */
 public interface RecipeMessage {}

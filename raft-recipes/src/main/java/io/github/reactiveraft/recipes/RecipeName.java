@@ -22,7 +22,11 @@ public final class RecipeName {
         return KINDS;
     }
 
-    /** Throws {@link IllegalArgumentException} for an unknown kind, or a name that no recipe can have. */
+    /**
+     * Creates the name of a recipe of one of the {@link #kinds}.
+     *
+     * @throws IllegalArgumentException if the kind is unknown, or the name is not valid for a recipe
+     */
     public static RecipeName of(String kind, String name) {
         if (!KINDS.contains(kind)) {
             throw new IllegalArgumentException("'" + LogSanitizer.printable(kind)
@@ -40,12 +44,12 @@ public final class RecipeName {
                 : Optional.of(new RecipeName(stored.substring(0, slash), stored.substring(slash + 1)));
     }
 
-    /** One of {@link #kinds}. */
+    /** The kind of the recipe, which is one of {@link #kinds}. */
     public String kind() {
         return kind;
     }
 
-    /** As the application gave it. It may contain any character. */
+    /** The name as the application passed it to {@link Recipes}, without the kind. It may contain any character. */
     public String name() {
         return name;
     }
@@ -64,7 +68,7 @@ public final class RecipeName {
         return stored().hashCode();
     }
 
-    /** With control characters escaped, so that it can be logged. */
+    /** Returns {@code kind/name} with control characters escaped, so that it is safe to log. */
     @Override
     public String toString() {
         return LogSanitizer.printable(stored());

@@ -16,9 +16,9 @@ import reactor.core.scheduler.Scheduler;
 import reactor.util.retry.Retry;
 
 /**
- * How much data a member lets the recipes hold. Each member tells the cluster its quota, and the least of them is in
- * force. So a lower quota applies when the first member has it, and a higher one when the last member has it.
- * Immutable.
+ * A limit on the amount of data that the recipes may store. Each member announces its quota to the cluster, and the
+ * smallest one applies. So lowering the quota takes effect as soon as one member announces it, and raising it only when
+ * all members have done so. Immutable.
  *
  * <pre>{@code
  * RecipeQuota.ofBytes(512L << 20).keep(node).subscribe();
@@ -53,17 +53,19 @@ public final class RecipeQuota {
         this.bytes = bytes;
     }
 
-    /** 256 MiB, which also applies while no member has told another quota. */
+    /** Returns the default quota of 256 MiB, which also applies until a member announces another one. */
     public static RecipeQuota defaults() {
         return new RecipeQuota(QuotaRules.DEFAULT_BYTES);
     }
 
-    /** A quota of 1 MiB to 64 GiB, counted as {@link RecipeUsage} says. */
+    /** Returns a quota of this many bytes, from 1 MiB to 64 GiB. {@link RecipeUsage} explains how bytes are counted. */
     public static RecipeQuota ofBytes(long bytes) {
         return new RecipeQuota(bytes);
     }
 
-    /** The same quota for a member that keeps the recipes on disk, so that its heap does not limit it. */
+    /**
+     * Returns the same quota for a member that stores the recipes on disk. The heap size does not limit such a quota.
+     */
     public RecipeQuota onDisk() {
         return new RecipeQuota(bytes, true, false);
     }
@@ -74,15 +76,16 @@ public final class RecipeQuota {
     }
 
     /**
-     * The least heap with which a member holds and restores a full state, whatever the sizes of its entries: 480 MiB
-     * for the default. The smallest entries take a quarter more heap than they count as. It is 0 {@link #onDisk}.
+     * Returns the heap size that a member needs to hold and restore a state that fills this quota, whatever the sizes
+     * of its entries. It allows for the smallest entries, which use 25% more heap than they count towards the quota.
+     * The result is 480 MiB for the default quota, and 0 for a quota {@link #onDisk on disk}.
      */
     public long heapBytes() {
         return isOnDisk ? 0 : (bytes + QuotaRules.leaseBytes(bytes)) / 4 * 5 + NODE_BYTES;
     }
 
     /**
-     * What to tell the operator at startup if the heap cannot hold this quota; empty if it can.
+     * Returns a warning to show at startup if a heap of this size is too small for this quota, and empty otherwise.
      *
      * @param heapBytes usually {@code Runtime.getRuntime().maxMemory()}
      */
@@ -94,7 +97,10 @@ public final class RecipeQuota {
                         + " MiB: raise -Xmx or -XX:MaxRAMPercentage, or lower the quota to " + within(heapBytes));
     }
 
-    /** This quota if the heap can hold it; otherwise the most whole MiB that it can hold, but at least one. */
+    /**
+     * Returns this quota if it fits into a heap of this size. Otherwise it returns the largest quota in whole MiB that
+     * fits, but at least 1 MiB.
+     */
     public RecipeQuota within(long heapBytes) {
         RecipeQuota fitting = this;
         while (fitting.heapBytes() > heapBytes && fitting.bytes > MIB) {
@@ -104,9 +110,10 @@ public final class RecipeQuota {
     }
 
     /**
-     * Tells the cluster this quota for as long as the node runs, also after a change of the members or a restore.
-     * Subscribe once on each member, right after its start. If the heap of this JVM cannot hold the quota, this logs a
-     * warning and tells a lower one, so that the cluster accepts nothing that this member could not restore.
+     * Announces this quota to the cluster, and keeps it announced while the node runs, even after a membership change
+     * or a restore. Subscribe once on each member, right after its start. If the heap of this JVM cannot hold the
+     * quota, this logs a warning and announces a lower one, so that the cluster accepts nothing that this member could
+     * not restore.
      *
      * <p>While the cluster has command version 1, the default applies.
      *
@@ -124,7 +131,10 @@ public final class RecipeQuota {
                 .as(UserCodeBoundary::around);
     }
 
-    /** Like {@link #keep(RaftNode)}, but with timers of your own, such as a simulation's, and whatever the heap is. */
+    /**
+     * Announces this quota like {@link #keep(RaftNode)}, but runs its timers on the given scheduler, such as that of a
+     * simulated cluster. This overload does not lower the quota to fit the heap.
+     */
     public Mono<Void> keep(RaftNode<RecipeMessage, RecipeMessage, RecipeMessage> node, Scheduler timers) {
         RecipeClient client = new RecipeClient(node, timers, timers, () -> timers);
         Retry retry = Retry.backoff(Long.MAX_VALUE, FIRST_PAUSE)

@@ -17,16 +17,20 @@ import reactor.core.scheduler.Scheduler;
 import reactor.core.scheduler.Schedulers;
 
 /**
- * Locks, leaders, maps, queues and more, on a cluster that runs {@link RecipeMachine}. One instance is enough for a
- * process. It has one session, which it opens with the first {@link Lease} or ephemeral key, renews, and replaces after
- * a loss.
+ * The entry point to distributed locks, leader election, maps, queues and other recipes, on a cluster that runs
+ * {@link RecipeMachine}. Create it with {@link #over(RaftClient)}. One instance is enough for a process.
  *
- * <p>A recipe is only a handle for a name of up to 1,024 characters: it is cheap and needs no closing. Each kind has
- * its own names, but locks and read-write locks share theirs. All types are for any thread.
+ * <p>An instance has one <em>session</em> in the cluster, which owns its {@link Lease leases} and ephemeral keys. If
+ * the process dies, the session expires, and they are released. The instance opens the session when it first needs one,
+ * renews it in the background, and replaces it if it is lost.
  *
- * <p>Each subscription to a call is a new operation, which is linearizable and runs once. Signals come on the threads
- * of the client or the timers: call {@code publishOn} before you block. Errors are {@link RaftException}s,
- * {@link LeaseLostException}, and {@link IllegalArgumentException} for what is beyond a limit.
+ * <p>A recipe object is only a handle for a name of up to 1,024 characters, so it is cheap to create and need not be
+ * closed. Each kind of recipe has its own namespace, except that locks and read-write locks share one. This class and
+ * the handles are thread-safe.
+ *
+ * <p>Each subscription to a call is a new operation, which is linearizable and runs once. Signals arrive on the threads
+ * of the client or the timers, so call {@code publishOn} before you block. Errors are {@link RaftException}s,
+ * {@link LeaseLostException}, and {@link IllegalArgumentException} for an argument that exceeds a limit.
  */
 public final class Recipes {
 
@@ -38,7 +42,7 @@ public final class Recipes {
         this.leases = new LeaseAcquirer(client, sessionTimeout, description);
     }
 
-    /** The settings of {@link Recipes}. For one thread. */
+    /** Builds {@link Recipes} with custom settings. Not thread-safe. */
     public static final class Builder {
         private final RaftClient<RecipeMessage, RecipeMessage, RecipeMessage> client;
         private Duration sessionTimeout = Duration.ofSeconds(10);
@@ -50,7 +54,10 @@ public final class Recipes {
             this.client = client;
         }
 
-        /** See {@link Recipes#over(RaftClient, Duration)}; the default is 10 seconds. */
+        /**
+         * Sets how long the leases of a dead process last: 500 ms to 1 day, default 10 seconds. See
+         * {@link Recipes#over(RaftClient, Duration)} for details.
+         */
         public Builder sessionTimeout(Duration timeout) {
             sessionTimeout = Duration.ofMillis(
                     Limits.millis("The session timeout", timeout, Limits.SHORTEST_SESSION, Limits.LONGEST_SESSION));
@@ -58,8 +65,8 @@ public final class Recipes {
         }
 
         /**
-         * What operators see of this client, in up to 256 characters. The default is the process id and the host, as in
-         * {@code 4711@billing-7d9f}.
+         * Sets the text by which operators recognise this client in lists of sessions, up to 256 characters. The
+         * default is the process id and the host, as in {@code 4711@billing-7d9f}.
          */
         public Builder description(String text) {
             Limits.check("The length of a description", text.length(), 0, Limits.DESCRIPTION_LENGTH);
@@ -68,7 +75,10 @@ public final class Recipes {
             return this;
         }
 
-        /** See {@link Recipes#over(RaftClient, Duration, Scheduler)}. */
+        /**
+         * Sets the scheduler that provides the clock, renews the session, and cancels guarded work when the session is
+         * lost. It must never be blocked. With a simulated cluster, pass its scheduler.
+         */
         public Builder timers(Scheduler scheduler) {
             timers = scheduler;
             return this;
@@ -83,7 +93,7 @@ public final class Recipes {
             return this;
         }
 
-        /** Sends nothing yet. */
+        /** Creates the recipes. This does not contact the cluster yet. */
         public Recipes build() {
             return new Recipes(
                     timers == null
@@ -94,22 +104,22 @@ public final class Recipes {
         }
     }
 
-    /** Over a node or a remote client, with settings of your own. */
+    /** Returns a builder for recipes with custom settings, which use this node or remote client. */
     public static Builder builder(RaftClient<RecipeMessage, RecipeMessage, RecipeMessage> client) {
         return new Builder(client);
     }
 
-    /** Over a node or a remote client, with a session timeout of 10 seconds. */
+    /** Creates recipes that use this node or remote client, with a session timeout of 10 seconds. */
     public static Recipes over(RaftClient<RecipeMessage, RecipeMessage, RecipeMessage> client) {
         return builder(client).build();
     }
 
     /**
-     * With another session timeout.
+     * Creates recipes that use this node or remote client, with the given session timeout.
      *
-     * @param sessionTimeout how long the leases of a dead process last, 500 ms to 1 day; a new leader of the cluster
-     *     may wait up to three quarters of it again. A live process keeps its leases through an outage or a pause of
-     *     less than half of it
+     * @param sessionTimeout how long the leases of a dead process last, 500 ms to 1 day. If the cluster's leader
+     *     changes, they may last up to three quarters of the timeout longer. A live process keeps its leases during an
+     *     outage or a pause that is shorter than half of the timeout
      */
     public static Recipes over(
             RaftClient<RecipeMessage, RecipeMessage, RecipeMessage> client, Duration sessionTimeout) {
@@ -117,68 +127,77 @@ public final class Recipes {
     }
 
     /**
-     * With a clock and timers of your own, such as those of a simulated cluster.
+     * Creates recipes like {@link #over(RaftClient, Duration)} that take their clock and timers from the given
+     * scheduler, such as that of a simulated cluster.
      *
-     * @param timers renews the session, and cancels guarded work when it is lost; nothing must block it
+     * @param timers renews the session, and cancels guarded work when the session is lost. It must never be blocked
      */
     public static Recipes over(
             RaftClient<RecipeMessage, RecipeMessage, RecipeMessage> client, Duration sessionTimeout, Scheduler timers) {
         return builder(client).sessionTimeout(sessionTimeout).timers(timers).build();
     }
 
-    /** A lock with one holder at a time. It is the write lock of this name. */
+    /**
+     * Returns the exclusive lock with this name. It is the write lock of the {@link #readWriteLock} with the same name.
+     */
     public FencedLock lock(String name) {
         return readWriteLock(name).writeLock();
     }
 
-    /** The locks of 1 to 64 names, which are taken together without a deadlock. A repeated name counts once. */
+    /**
+     * Returns the locks with these 1 to 64 names, to be acquired together without a deadlock. Duplicate names are
+     * ignored.
+     */
     public FencedLocks locks(Collection<String> names) {
         NavigableMap<String, FencedLock> locks = new TreeMap<>();
         names.forEach(name -> locks.put(name, lock(name)));
         return new FencedLocks(locks, client.timers());
     }
 
-    /** See {@link #locks(Collection)}. */
+    /** Returns the locks with these names, to be acquired together. See {@link #locks(Collection)}. */
     public FencedLocks locks(String... names) {
         return locks(List.of(names));
     }
 
-    /** A lock for many readers or one writer. */
+    /** Returns the read-write lock with this name, which many readers or one writer can hold. */
     public FencedReadWriteLock readWriteLock(String name) {
         return new FencedReadWriteLock(leases, named("lock/", name));
     }
 
-    /** A semaphore. While it is in use, all clients must name the same number of permits, unless it was resized. */
+    /**
+     * Returns the semaphore with this name. While it is in use, all clients must pass the same total number of permits,
+     * unless it was {@link FencedSemaphore#resize resized}.
+     */
     public FencedSemaphore semaphore(String name, int permits) {
         return new FencedSemaphore(client, leases, named("semaphore/", name), permits);
     }
 
-    /** An election among processes of the application. */
+    /** Returns the leader election with this name, which elects one of the application's processes. */
     public LeaderLatch leaderLatch(String name) {
         return new LeaderLatch(leases, named("latch/", name));
     }
 
-    /** The live instances of a service. */
+    /** Returns the registry of the live instances of the named service, for service discovery. */
     public <T> ServiceInstances<T> service(String name, Codec<T> codec) {
         return new ServiceInstances<>(leases, named("service/", name), codec);
     }
 
-    /** One value, absent at first. */
+    /** Returns the shared value with this name. Initially, no value is set. */
     public <T> AtomicValue<T> atomicValue(String name, Codec<T> codec) {
         return new AtomicValue<>(new ReplicatedMap<>(client, leases, named("value/", name), codec, KeyRange.ALL));
     }
 
-    /** A counter, 0 at first. */
+    /** Returns the counter with this name, which starts at 0. */
     public AtomicCounter counter(String name) {
         return new AtomicCounter(client, named("counter/", name));
     }
 
-    /** Unique numbers, from 1. */
+    /** Returns the generator of unique ids with this name. Its ids start at 1. */
     public IdRanges ids(String name) {
         return new IdRanges(new AtomicCounter(client, named("ids/", name)));
     }
 
-    /** A sorted map with versions, expiry and watches. */
+    /** Returns the map with this name. It is sorted by key, and supports versions, expiry and watches. */
     public <V> ReplicatedMap<V> map(String name, Codec<V> codec) {
         return new ReplicatedMap<>(client, leases, named("map/", name), codec, KeyRange.ALL);
     }
@@ -188,29 +207,31 @@ public final class Recipes {
         return new MapTransaction(client, leases);
     }
 
-    /** A queue that delivers each item at least once, and not before its time. */
+    /** Returns the queue with this name. It delivers each item at least once, after an optional delay. */
     public <T> DelayedQueue<T> queue(String name, Codec<T> codec) {
         return new DelayedQueue<>(client, leases, named("queue/", name), codec);
     }
 
     /**
-     * A token bucket that holds so many permits, and is filled evenly with as many in each period.
+     * Returns the rate limiter with this name. It is a token bucket that holds up to {@code permits} permits, and is
+     * refilled evenly at a rate of {@code permits} per {@code period}.
      *
-     * @param permits from 1, and at most one for each nanosecond
+     * @param permits at least 1, and at most one per nanosecond of the period
      * @param period 1 ms to 3,650 days
      */
     public RateLimiter rateLimiter(String name, long permits, Duration period) {
         return new RateLimiter(client, named("rate/", name), permits, period);
     }
 
-    /** Lists names, holders and sessions, and revokes leases. */
+    /** Returns the operations for administrators, which list names, holders and sessions, and revoke leases. */
     public RecipeAdmin admin() {
         return new RecipeAdmin(client);
     }
 
     /**
-     * Cancels guarded work, and then gives all leases back and removes all ephemeral keys. Who waits for a lease, now
-     * or later, gets {@link RaftException.Closed}. The node or client stays open: close it afterwards.
+     * Cancels all work that runs under a lease, then releases all leases and removes all ephemeral keys. Waiting and
+     * future requests for a lease fail with {@link RaftException.Closed}. The node or client stays open: close it
+     * afterwards.
      *
      * <p>It waits up to 3 s for blocking calls of the cancelled work. If one still runs then, the leases and keys stay
      * until the session expires.
@@ -225,7 +246,8 @@ public final class Recipes {
     }
 
     /**
-     * Runs a blocking call as a part of guarded work: under a lock, permits, leadership or an item of a queue.
+     * Runs a blocking call inside guarded work, that is, work that holds a lock, permits, leadership or an item of a
+     * queue.
      *
      * <pre>{@code
      * lock.guard(lease -> Recipes.blocking(() -> payWithJdbc(17, lease.token())))
@@ -242,7 +264,10 @@ public final class Recipes {
         return UserCodeBoundary.around(BlockingCalls.<T>call(call));
     }
 
-    /** Like {@link #blocking(Callable)}, but also under this lease, such as one from {@link FencedLock#acquire}. */
+    /**
+     * Runs a blocking call like {@link #blocking(Callable)}, under the given lease as well as any enclosing ones. Use
+     * it with a lease from {@link FencedLock#acquire}.
+     */
     public static <T> Mono<T> blocking(Lease lease, Callable<? extends @Nullable T> call) {
         return Recipes.<T>blocking(call).contextWrite(lease.calls()::enclose);
     }

@@ -19,12 +19,14 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /**
- * A map, sorted by its keys of up to 1,024 characters. A time to live is 1 ms to 3,650 days of the log's time; each
- * write replaces it, and one without makes the key stay.
+ * A distributed map with string keys of up to 1,024 characters, sorted as by {@link String#compareTo}. Get it from
+ * {@link Recipes#map}.
  *
- * <p>{@link #withPrefix}, {@link #from}, {@link #after}, {@link #before} and {@link #only} give a part of the map. All
- * methods of a part see only its keys, and fail with {@link IllegalArgumentException} for another key. Keys are ordered
- * as by {@link String#compareTo}.
+ * <p>A key can have a time to live of 1 ms to 3,650 days, measured by the cluster's clock (the log time). Each write
+ * replaces the key's time to live, so after a write without one, the key no longer expires.
+ *
+ * <p>{@link #withPrefix}, {@link #from}, {@link #after}, {@link #before} and {@link #only} return a view of a part of
+ * the map. The methods of a view see only its keys, and fail with {@link IllegalArgumentException} for any other key.
  *
  * @param <V> values, up to 1 MiB each
  */
@@ -47,37 +49,39 @@ public final class ReplicatedMap<V> {
         this.range = range;
     }
 
-    /** The part whose keys start with this. Its keys keep the prefix. */
+    /** Returns a view of the keys that start with this prefix. The prefix is not stripped from the keys. */
     public ReplicatedMap<V> withPrefix(String prefix) {
         Limits.checkText(prefix);
         return part(range.withPrefix(prefix));
     }
 
-    /** The part with this key and all greater ones. */
+    /** Returns a view of the keys that are greater than or equal to this one. */
     public ReplicatedMap<V> from(String key) {
         Limits.checkText(key);
         return part(range.from(key));
     }
 
-    /** The part with all keys that are greater than this one, such as a {@link MapPage#cursor}. */
+    /**
+     * Returns a view of the keys that are greater than this one. Pass a {@link MapPage#cursor} to read the next page.
+     */
     public ReplicatedMap<V> after(String key) {
         Limits.checkText(key);
         return part(range.from(key + '\0'));
     }
 
-    /** The part with all keys that are less than this one. */
+    /** Returns a view of the keys that are less than this one. */
     public ReplicatedMap<V> before(String key) {
         Limits.checkText(key);
         return part(range.before(key));
     }
 
-    /** The part with just this key, for {@link #watch} or {@link #cache}. */
+    /** Returns a view of only this key, so that you can {@link #watch} or {@link #cache} a single key. */
     public ReplicatedMap<V> only(String key) {
         Limits.checkText(key);
         return part(range.from(range.checked(key)).before(key + '\0'));
     }
 
-    /** Empty if the key has no value. */
+    /** Reads the value of a key with its version. Completes empty if the key has no value. */
     public Mono<Versioned<V>> get(String key) {
         return client.read(() -> new MapRules.Get(nameFor(key), key))
                 .flatMapIterable(MapRules.Page::entries)
@@ -86,37 +90,49 @@ public final class ReplicatedMap<V> {
                 .as(UserCodeBoundary::around);
     }
 
-    /** Returns the new version. */
+    /** Writes a value that does not expire, and emits the key's new version. */
     public Mono<Long> put(String key, V value) {
         return write(() -> command(key, MapRules.ANY, value, 0));
     }
 
-    /** Returns the new version. */
+    /** Writes a value that expires after the time to live, and emits the key's new version. */
     public Mono<Long> put(String key, V value, Duration timeToLive) {
         return write(() -> command(key, MapRules.ANY, value, millis(timeToLive)));
     }
 
-    /** Returns the new version; empty if the key has a value. */
+    /** Writes a value only if the key has none. Emits the new version, or completes empty if the key has a value. */
     public Mono<Long> putIfAbsent(String key, V value) {
         return write(() -> command(key, MapRules.ABSENT, value, 0));
     }
 
-    /** Returns the new version; empty if the key has a value. */
+    /**
+     * Writes a value with a time to live, only if the key has no value. Emits the new version, or completes empty if
+     * the key has a value.
+     */
     public Mono<Long> putIfAbsent(String key, V value, Duration timeToLive) {
         return write(() -> command(key, MapRules.ABSENT, value, millis(timeToLive)));
     }
 
-    /** Returns the new version; empty if the key does not have the given one. */
+    /**
+     * Writes a value only if the key has the given version. Emits the new version, or completes empty if the key is
+     * absent or has another version.
+     */
     public Mono<Long> replace(String key, long version, V value) {
         return write(() -> command(key, checked(version), value, 0));
     }
 
-    /** Returns the new version; empty if the key does not have the given one. */
+    /**
+     * Writes a value with a time to live, only if the key has the given version. Emits the new version, or completes
+     * empty if the key is absent or has another version.
+     */
     public Mono<Long> replace(String key, long version, V value, Duration timeToLive) {
         return write(() -> command(key, checked(version), value, millis(timeToLive)));
     }
 
-    /** Writes if the key has a value with the same encoding as the expected one; returns whether it did. */
+    /**
+     * Writes a value only if the key's current value equals the expected one, and emits whether it did. Values are
+     * compared by their encoded bytes.
+     */
     public Mono<Boolean> compareAndSet(String key, V expected, V value) {
         return write(() -> new MapRules.PutIfEqual(encode(expected), command(key, MapRules.ANY, value, 0)))
                 .hasElement()
@@ -124,8 +140,9 @@ public final class ReplicatedMap<V> {
     }
 
     /**
-     * Writes a key that the cluster removes when the session of these {@link Recipes} ends, also if it is lost while
-     * the process lives. Any later write of the key, by any client, ends that link. Returns the new version.
+     * Writes an ephemeral key, and emits its new version. The cluster removes the key when the session of this
+     * {@link Recipes} instance ends, even if the session is lost while the process is still running. Any later write of
+     * the key, by any client, replaces this tie to the session.
      */
     public Mono<Long> putEphemeral(String key, V value) {
         return new MapTransaction(client, sessions)
@@ -133,7 +150,10 @@ public final class ReplicatedMap<V> {
                 .commit();
     }
 
-    /** Like {@link #putEphemeral}; empty if the key has a value. */
+    /**
+     * Writes an {@link #putEphemeral ephemeral key} only if the key has no value. Emits the new version, or completes
+     * empty if the key has a value.
+     */
     public Mono<Long> putEphemeralIfAbsent(String key, V value) {
         return new MapTransaction(client, sessions)
                 .ifAbsent(this, key)
@@ -142,8 +162,8 @@ public final class ReplicatedMap<V> {
     }
 
     /**
-     * Writes an {@link #putEphemeral ephemeral key} now, and again after each loss of the session. It waits through
-     * outages. A cancellation removes the key, unless somebody has written it since.
+     * Writes an {@link #putEphemeral ephemeral key} now, and again after each loss of the session. If the cluster is
+     * unavailable, it waits. A cancellation removes the key, unless somebody has written it since.
      *
      * @return the version of each write, or only the latest for a slow subscriber; never completes
      */
@@ -153,7 +173,7 @@ public final class ReplicatedMap<V> {
                         .keep(sessions)));
     }
 
-    /** Returns whether the key had a value. */
+    /** Removes the key, and emits whether it had a value. */
     public Mono<Boolean> remove(String key) {
         return write(() -> new MapRules.Remove(nameFor(key), key, MapRules.ANY))
                 .hasElement()
@@ -167,14 +187,14 @@ public final class ReplicatedMap<V> {
                 .as(UserCodeBoundary::around);
     }
 
-    /** All entries in the order of their keys. They are read in pages, so later ones may be of a later moment. */
+    /** Emits all entries, sorted by key. They are read in pages, so the result is not a snapshot of one moment. */
     public Flux<Map.Entry<String, Versioned<V>>> entries() {
         return pages().concatMapIterable(MapRules.Page::entries, 1)
                 .concatMap(UserCodeBoundary.calling(stored -> Map.entry(stored.text(), decode(stored))))
                 .as(UserCodeBoundary::around);
     }
 
-    /** The number of keys. The cluster does not have to read them for that. */
+    /** Emits the number of keys. The cluster does not have to scan the keys to count them. */
     public Mono<Long> size() {
         return client.read(() -> new MapRangeRules.Count(name, range))
                 .map(Numeric::value)
@@ -182,9 +202,10 @@ public final class ReplicatedMap<V> {
     }
 
     /**
-     * The first entries, all of one moment. A page ends early when its entries count as 256 KiB.
+     * Reads the first entries of this map or view, all at the same moment. A page ends early when its entries reach 256
+     * KiB. To read the next page, pass its {@link MapPage#cursor} to {@link #after}.
      *
-     * @param limit the most entries, 1 to 1,000
+     * @param limit the maximum number of entries, 1 to 1,000
      */
     public Mono<MapPage<V>> page(int limit) {
         return read(range, limit)
@@ -197,29 +218,30 @@ public final class ReplicatedMap<V> {
     }
 
     /**
-     * Makes a copy in this process that keeps itself up to date. It waits through outages, and emits the copy when that
-     * is complete. Each subscription makes a new one, which the subscriber must close.
+     * Creates a local cache of this map that keeps itself up to date, and emits it when it is fully loaded. If the
+     * cluster is unavailable, it waits. Each subscription creates a new cache, which the subscriber must close.
      */
     public Mono<MapCache<V>> cache() {
         return MapCache.open(client, this, name);
     }
 
     /**
-     * The present entries, and then every later change, once and in order: enough to keep a copy of the map. For a part
-     * of a map, the client receives the changes of the whole map, and drops the others without decoding their values.
+     * Emits the current entries, and then every later change, once and in order. That is enough to keep a copy of the
+     * map. For a view of a part of the map, the client receives the changes of the whole map, and drops the others
+     * without decoding their values.
      *
      * @return ends with {@link RaftException.Compacted} if changes were missed, or with another {@link RaftException}
-     *     if no member that it can watch has a leader. Then drop the copy, and subscribe again
+     *     if no member that the client can watch has a leader. Then discard your copy, and subscribe again
      */
     public Flux<MapChange<V>> watch() {
         return watch(present -> present);
     }
 
     /**
-     * Like {@link #watch()}, for a subscriber that has to know where the present entries end.
+     * Watches the map like {@link #watch()}, but lets you treat the initial entries differently from later changes.
      *
-     * @param present transforms them; {@code doOnComplete}, for example, tells when a copy is ready, and {@code present
-     *     -> Flux.empty()} leaves only the changes
+     * @param present transforms the stream of initial entries. For example, add {@code doOnComplete} to learn when they
+     *     are all loaded, or return {@code Flux.empty()} to get only the changes
      */
     public Flux<MapChange<V>> watch(UnaryOperator<Flux<MapChange<V>>> present) {
         return UserCodeBoundary.around(client.currentIndex().flatMapMany(start -> {

@@ -4,9 +4,12 @@ import java.time.Duration;
 
 /** What {@link RecipeAdmin} has revoked. */
 public interface Revocation {
-    /** The leases that were held. */
+    /** The number of leases that were revoked. */
     int leaseCount();
 
-    /** How long until the last of them passes on. A change of the cluster's leader can prolong that. */
+    /**
+     * How long it takes until all revoked leases are available to other clients. A change of the cluster's leader can
+     * prolong that.
+     */
     Duration passesOnIn();
 }

@@ -6,7 +6,8 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /**
- * The live instances of a service. One whose process dies is gone after its session timeout.
+ * A registry of the live instances of a service, for service discovery. Get it from {@link Recipes#service}. If the
+ * process of an instance dies, the instance is removed after its session timeout.
  *
  * @param <T> what an instance says about itself, such as its address; up to 4 KiB
  */
@@ -26,10 +27,10 @@ public final class ServiceInstances<T> {
     }
 
     /**
-     * Lists the instance until the subscriber cancels, and again after a lost session, but never twice. If 2,048 are
-     * listed, it waits until one leaves.
+     * Registers the instance until the subscriber cancels. If the session is lost, the instance is registered again,
+     * but it never appears twice in the list. If 2,048 instances are already registered, this waits until one leaves.
      *
-     * @return a lease for each time that it was listed; completes only if that is released
+     * @return a lease for each registration; the stream completes only if you release the current lease
      */
     public Flux<Lease> register(T instance) {
         return Mono.just(instance)
@@ -41,14 +42,17 @@ public final class ServiceInstances<T> {
                 .as(UserCodeBoundary::around);
     }
 
-    /** The instances at present, the oldest first. */
+    /** Reads the registered instances, the oldest first. */
     public Mono<List<T>> list() {
         return leases.holders(name)
                 .flatMap(UserCodeBoundary.calling(notes -> notes.decode(codec)))
                 .as(UserCodeBoundary::around);
     }
 
-    /** The instances now and after changes, also through outages. Changes in quick succession may come as one. */
+    /**
+     * Emits the list of registered instances now, and again when it changes. The stream continues after an outage of
+     * the cluster. Changes in quick succession may be combined into one list.
+     */
     public Flux<List<T>> watch() {
         return UserCodeBoundary.around(
                 leases.followHolders(name).concatMap(UserCodeBoundary.calling(notes -> notes.decode(codec))));

@@ -6,7 +6,7 @@ import java.util.Optional;
 
 /** The session of one {@link Recipes}, see {@link RecipeAdmin#sessions}. */
 public interface SessionInfo {
-    /** For {@link RecipeAdmin#revokeSession}. */
+    /** The id of the session, which you can pass to {@link RecipeAdmin#revokeSession}. */
     long id();
 
     /**
@@ -15,21 +15,24 @@ public interface SessionInfo {
      */
     String description();
 
-    /** The log's time at which it was opened; empty in the same cases as the description. */
+    /**
+     * When the session was opened, by the cluster's clock (the log time). Empty if the client or its cluster had
+     * command version 1 at that time.
+     */
     Optional<Instant> openedAt();
 
-    /** How long it lasts after each renewal. */
+    /** The session timeout: how long the session lasts after each renewal. */
     Duration timeout();
 
-    /** How long it lasts if it is not renewed, as of the cluster's latest command. */
+    /** The time until the session expires unless it is renewed, measured from the cluster's latest command. */
     Duration expiresIn();
 
-    /** Whether it was revoked, and only waits for its end. */
+    /** Whether the session was revoked, but has not expired yet. */
     boolean isRevoked();
 
-    /** The leases that it holds. */
+    /** The number of leases that the session holds. */
     int heldCount();
 
-    /** The leases that it waits for. */
+    /** The number of leases that the session is waiting for. */
     int waitingCount();
 }

@@ -21,9 +21,9 @@ import java.util.concurrent.CompletableFuture;
 import reactor.core.publisher.Mono;
 
 /**
- * Bucket4j's buckets, as values of a {@link ReplicatedMap} that are changed by compare-and-set. They are refilled by
- * the clients' clocks, and expire by the log's time. Keys have up to 1,024 characters; {@link #withMapper} takes other
- * types.
+ * A Bucket4j proxy manager that stores buckets in a {@link ReplicatedMap}, and updates them by compare-and-set. Buckets
+ * are refilled according to the clients' clocks, and expire according to the cluster's clock (the log time). Keys are
+ * strings of up to 1,024 characters; use {@link #withMapper} for keys of other types.
  *
  * <p>Synchronous calls block, and throw {@link IllegalStateException} on an event loop. The futures of {@link #asAsync}
  * complete on threads that must not block. A failure of the cluster is a {@link RaftException}.
@@ -43,17 +43,18 @@ public final class RaftProxyManager extends AbstractCompareAndSwapBasedProxyMana
     }
 
     /**
-     * Keeps the buckets in the named map.
+     * Returns a builder for a proxy manager that stores its buckets in the named map.
      *
-     * @param expiry usually {@link ExpirationAfterWriteStrategy#basedOnTimeForRefillingBucketUpToMax}. It has no
-     *     default, because buckets that stay fill the room that all recipes share
+     * @param expiry when buckets expire, usually
+     *     {@link ExpirationAfterWriteStrategy#basedOnTimeForRefillingBucketUpToMax}. It has no default, because buckets
+     *     that never expire use up the quota that all recipes share
      */
     public static Builder builder(Recipes recipes, String mapName, ExpirationAfterWriteStrategy expiry) {
         return new Builder(recipes.map(mapName, Codec.bytes()))
                 .expirationAfterWrite(Objects.requireNonNull(expiry, "expiry"));
     }
 
-    /** Takes Bucket4j's usual options. */
+    /** Builds a {@link RaftProxyManager}, with Bucket4j's usual options. */
     public static final class Builder extends AbstractProxyManagerBuilder<String, RaftProxyManager, Builder> {
 
         private final ReplicatedMap<byte[]> buckets;

@@ -20,10 +20,11 @@ import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Mono;
 
 /**
- * ShedLock's locks, as keys of a {@link ReplicatedMap} that expire by the log's time. No client's wall clock counts. A
- * lock does not end with its process or session, but after {@code lockAtMostFor}.
+ * A ShedLock provider that stores each lock as a key of a {@link ReplicatedMap}. Locks expire according to the
+ * cluster's clock (the log time), so the clients' wall clocks do not matter. A lock does not end with its process or
+ * session, but after {@code lockAtMostFor}.
  *
- * <p>Calls block, also in an interrupted thread, and throw {@link IllegalStateException} on an event loop. A failure of
+ * <p>Calls block, even in an interrupted thread, and throw {@link IllegalStateException} on an event loop. A failure of
  * the cluster is a {@link LockException}; the lock may then stay taken for {@code lockAtMostFor}.
  */
 public final class RaftLockProvider implements ExtensibleLockProvider {
@@ -35,12 +36,15 @@ public final class RaftLockProvider implements ExtensibleLockProvider {
     private final LongSupplier nanos;
     private final String host = Utils.getHostname();
 
-    /** Keeps the locks in the map {@code shedlock}. */
+    /** Creates a provider that stores the locks in the map {@code shedlock}. */
     public RaftLockProvider(Recipes recipes) {
         this(recipes, "shedlock");
     }
 
-    /** Keeps the locks in the named map. Its values are the host names of the holders, in UTF-8. */
+    /**
+     * Creates a provider that stores the locks in the named map. Its values are the host names of the holders, in
+     * UTF-8.
+     */
     public RaftLockProvider(Recipes recipes, String mapName) {
         this(recipes, mapName, System::nanoTime);
     }

@@ -1,4 +1,4 @@
-/** Locks for ShedLock. Needs {@code shedlock-core}. */
+/** Stores the locks of ShedLock in the cluster. Add {@code shedlock-core} to your dependencies. */
 @NullMarked
 package io.github.reactiveraft.recipes.shedlock;
 

@@ -19,12 +19,14 @@ import reactor.core.Disposable;
 import reactor.core.publisher.Mono;
 
 /**
- * A fair lock across processes, reentrant by thread. Its calls block, and throw {@link IllegalStateException} on an
- * event loop. If the cluster fails an attempt, that throws {@link CannotAcquireLockException}, and the lock is not
+ * A fair, distributed {@link Lock} that is reentrant for the thread that holds it. Get it from
+ * {@link RaftLockRegistry#obtain}. Its calls block, and throw {@link IllegalStateException} on an event loop. If an
+ * attempt to lock fails with an error of the cluster, it throws {@link CannotAcquireLockException}, and the lock is not
  * held.
  *
- * <p>The lock is lost with its session, or if it is revoked. The holder is not interrupted, but each of its calls to
- * lock or unlock throws {@link ConcurrentModificationException} until it has unlocked as often as it had locked.
+ * <p>The lock is lost if its session is lost, or if an operator revokes it. The holder is not interrupted, but each of
+ * its calls to lock or unlock throws {@link ConcurrentModificationException} until it has unlocked as often as it had
+ * locked.
  */
 public final class RaftLock implements Lock {
 
@@ -46,25 +48,37 @@ public final class RaftLock implements Lock {
         this.lock = lock;
     }
 
-    /** Waits for as long as it takes, also through interrupts and outages of the cluster. */
+    /**
+     * Acquires the lock, and waits for as long as that takes, even if the thread is interrupted or the cluster is
+     * unavailable.
+     */
     @Override
     public void lock() {
         acquire(lock.acquire());
     }
 
-    /** Waits also through outages of the cluster. An interrupt gives up the place in line. */
+    /**
+     * Acquires the lock, and waits even while the cluster is unavailable. An interrupt ends the wait, and gives up the
+     * position in the queue of waiters.
+     */
     @Override
     public void lockInterruptibly() throws InterruptedException {
         acquireInterruptibly(lock.acquire());
     }
 
-    /** Waits only for the cluster's answer. */
+    /**
+     * Acquires the lock if it is available now. This blocks until the cluster answers, but does not wait for other
+     * holders.
+     */
     @Override
     public boolean tryLock() {
         return acquire(lock.tryAcquire());
     }
 
-    /** Waits in line for at most this long, but in any case for the cluster's answer. */
+    /**
+     * Acquires the lock if it becomes available within this time. The call always waits for the cluster's answer to its
+     * request, so it can take longer.
+     */
     @Override
     public boolean tryLock(long time, TimeUnit unit) throws InterruptedException {
         Duration wait = Duration.ofNanos(Math.max(0, unit.toNanos(time)));
@@ -72,10 +86,11 @@ public final class RaftLock implements Lock {
     }
 
     /**
-     * Gives one hold back, also in an interrupted thread.
+     * Decrements this thread's hold count, and releases the lock when the count reaches zero. This works even if the
+     * thread is interrupted.
      *
      * @throws IllegalMonitorStateException if this thread has not locked it
-     * @throws ConcurrentModificationException if the lock was lost; the call counts all the same
+     * @throws ConcurrentModificationException if the lock was lost; the hold count is decremented anyway
      */
     @Override
     public void unlock() {
@@ -93,7 +108,8 @@ public final class RaftLock implements Lock {
     }
 
     /**
-     * The {@linkplain Lease#token fencing token} of this thread's hold, even if that is lost.
+     * The {@linkplain Lease#token fencing token} with which this thread acquired the lock, even if the lock has since
+     * been lost.
      *
      * @throws IllegalMonitorStateException if this thread has not locked it
      */
@@ -101,7 +117,7 @@ public final class RaftLock implements Lock {
         return ownHold().lease().token();
     }
 
-    /** Whether this thread has locked it, and has not lost it. Asks nobody. */
+    /** Whether this thread has acquired the lock, and has not lost it. This does not contact the cluster. */
     public boolean isHeldByCurrentThread() {
         Hold hold = registry.holds().get(holder());
         return hold != null && hold.lease().isHeld();

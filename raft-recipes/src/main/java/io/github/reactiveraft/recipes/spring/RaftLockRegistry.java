@@ -8,21 +8,23 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.springframework.integration.support.locks.LockRegistry;
 
 /**
- * Spring Integration's registry of locks. The lock for a key is {@link Recipes#lock} of that name. The registry
- * remembers only locks that are held, so there is nothing to expire. For any thread.
+ * A {@link LockRegistry} for Spring Integration whose locks are held in the cluster. The lock for a key is
+ * {@link Recipes#lock} of that name. The registry remembers only locks that are held, so there is nothing to expire.
+ * Thread-safe.
  */
 public final class RaftLockRegistry implements LockRegistry<RaftLock> {
 
     private final Recipes recipes;
     private final Map<RaftLock.Holder, RaftLock.Hold> holds = new ConcurrentHashMap<>();
 
-    /** Its locks belong to the session of these recipes. */
+    /** Creates a registry whose locks belong to the session of the given recipes. */
     public RaftLockRegistry(Recipes recipes) {
         this.recipes = Objects.requireNonNull(recipes, "recipes");
     }
 
     /**
-     * A handle for the lock. All handles of this registry for one key are equal, and share their holds.
+     * Returns the lock for a key, without acquiring it. All locks that this registry returns for one key are equal, so
+     * a thread can lock through one of them and unlock through another.
      *
      * @throws IllegalArgumentException unless the key is a string of up to 1,024 characters
      */

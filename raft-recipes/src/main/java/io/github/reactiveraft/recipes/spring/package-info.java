@@ -1,4 +1,4 @@
-/** Locks for Spring Integration. Needs {@code spring-integration-core}. */
+/** Distributed locks for Spring Integration. Add {@code spring-integration-core} to your dependencies. */
 @NullMarked
 package io.github.reactiveraft.recipes.spring;
 
