@@ -1,4 +1,8 @@
-/** Starts a node from named settings, as in a properties file. */
+/**
+ * Configures a node or a host from named settings, as in a properties file. Begin with
+ * {@link io.github.reactiveraft.config.NodeConfig}, which turns such settings into a {@code RaftServer} or a
+ * {@code HostServer} that is ready to start.
+ */
 @SuppressWarnings({"module", "requires-automatic", "requires-transitive-automatic"})
 open module io.github.reactiveraft.config {
     requires transitive io.github.reactiveraft.core;

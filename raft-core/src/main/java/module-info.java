@@ -1,4 +1,15 @@
-/** Starts a node, stores its log in files, and takes and restores backups. */
+/**
+ * Runs Raft nodes, stores their logs in files, and saves and restores backups. Begin with these types:
+ *
+ * <ul>
+ *   <li>{@link io.github.reactiveraft.core.RaftServer} configures and starts a node.
+ *   <li>{@link io.github.reactiveraft.core.HostServer} configures and starts a host, which runs many Raft groups in one
+ *       process.
+ *   <li>{@link io.github.reactiveraft.core.Backups} saves, verifies and restores backup files.
+ *   <li>{@link io.github.reactiveraft.core.storage.RaftStorage} creates a node's storage, if you need other
+ *       {@link io.github.reactiveraft.core.storage.StorageSettings} than the defaults.
+ * </ul>
+ */
 @SuppressWarnings({"module", "requires-automatic", "requires-transitive-automatic"})
 open module io.github.reactiveraft.core {
     requires transitive io.github.reactiveraft.api;

@@ -1,4 +1,14 @@
-/** Connects members and remote clients with RSocket over TCP, with or without TLS. */
+/**
+ * Connects members and remote clients with RSocket over TCP, with or without TLS. Begin with these types:
+ *
+ * <ul>
+ *   <li>{@link io.github.reactiveraft.transport.rsocket.RSocketRaftTransport} is the transport that you give to a node.
+ *   <li>{@link io.github.reactiveraft.transport.rsocket.RSocketRaftClient} connects to a cluster from another process.
+ *   <li>{@link io.github.reactiveraft.transport.rsocket.Tls} provides the keys and certificates for both.
+ *   <li>{@link io.github.reactiveraft.transport.rsocket.Authenticator} identifies clients by their bearer tokens.
+ *   <li>{@link io.github.reactiveraft.transport.rsocket.Authorizer} decides what each client may do.
+ * </ul>
+ */
 @SuppressWarnings({"module", "requires-automatic", "requires-transitive-automatic"})
 open module io.github.reactiveraft.transport.rsocket {
     requires transitive io.github.reactiveraft.api;

@@ -40,8 +40,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The settings of a node as names and texts, as in a properties file. {@code raft-server} and the Spring Boot starter
- * read theirs with this class, so the names are the same everywhere. The manual's page of settings lists them.
+ * Configures a node from pairs of names and string values, as in a properties file. {@code raft-server} and the Spring
+ * Boot starter read their settings with this class, so the names are the same everywhere. The manual's page of settings
+ * lists them.
  *
  * <pre>{@code
  * NodeConfig config = NodeConfig.of(Map.of(
@@ -53,8 +54,9 @@ import org.slf4j.LoggerFactory;
  * Mono<RaftNode<Long, String, Long>> node = config.server(new Tally()).start();
  * }</pre>
  *
- * <p>Immutable. An empty text is the same as none. A wrong setting causes an {@link IllegalArgumentException} that
- * names it: at once if it is unknown or malformed, and in the call that needs it if it is missing or out of range.
+ * <p>Immutable. A setting with an empty value is treated as not set. A wrong setting causes an
+ * {@link IllegalArgumentException} that names it: at once if it is unknown or malformed, and in the call that needs it
+ * if it is missing or out of range.
  */
 public final class NodeConfig {
 
@@ -72,12 +74,15 @@ public final class NodeConfig {
         this.changes = changes;
     }
 
-    /** Reads settings by their names, such as {@code election-timeout}. */
+    /** Creates a configuration from a map of setting names, such as {@code election-timeout}, to their values. */
     public static NodeConfig of(Map<String, String> settings) {
         return of(settings, UnaryOperator.identity());
     }
 
-    /** Likewise, from properties and their defaults. A value that is no string counts as its text. */
+    /**
+     * Creates a configuration from properties, including their defaults. A value that is not a string is converted with
+     * {@code toString()}.
+     */
     public static NodeConfig of(Properties settings) {
         Map<String, String> texts = new HashMap<>();
         settings.stringPropertyNames().forEach(name -> texts.put(name, settings.getProperty(name)));
@@ -88,30 +93,40 @@ public final class NodeConfig {
     }
 
     /**
-     * Likewise, for a program whose users write the names differently.
+     * Creates a configuration like {@link #of(Map)} whose error messages spell the names of settings as your users do,
+     * for example as command-line options.
      *
-     * @param labels gives what messages call a setting, as in {@code name -> "--" + name}
+     * @param labels maps the name of a setting to its spelling in messages, as in {@code name -> "--" + name}
      */
     public static NodeConfig of(Map<String, String> settings, UnaryOperator<String> labels) {
         return new NodeConfig(new SettingValues(settings, labels), null, spec -> {});
     }
 
-    /** Secures the node's connections with these keys. */
+    /** Returns a copy that secures the node's connections with TLS, using these keys and certificates. */
     public NodeConfig tls(Tls keys) {
         return new NodeConfig(values, keys, changes);
     }
 
-    /** Changes the node's settings in Java, after the texts and earlier such changes. */
+    /**
+     * Returns a copy that also changes the node's settings in code. The change is applied after the named settings, and
+     * after the changes from earlier calls.
+     */
     public NodeConfig customize(Consumer<RaftSettings.Spec> change) {
         return new NodeConfig(values, tls, changes.andThen(change));
     }
 
-    /** Describes the node, with its transport and its directory; nothing runs before {@link RaftServer#start}. */
+    /**
+     * Returns a {@link RaftServer} for the state machine, with the settings, transport and data directory of this
+     * configuration. Nothing runs until you subscribe to {@link RaftServer#start}.
+     */
     public <C, Q, R> RaftServer<C, Q, R> server(StateMachine<C, Q, R> machine) {
         return server(machine, transport());
     }
 
-    /** Likewise, with a {@link #transport()} that you have changed, as for tokens or an authorizer. */
+    /**
+     * Returns a {@link RaftServer} like {@link #server(StateMachine)}, but with the given transport. Use it to add
+     * options to {@link #transport()}, such as tokens or an authorizer.
+     */
     public <C, Q, R> RaftServer<C, Q, R> server(StateMachine<C, Q, R> machine, RSocketRaftTransport transport) {
         warnOfEmptySwitches();
         new HostSettings(values).warnOnSingleNode();
@@ -126,15 +141,20 @@ public final class NodeConfig {
     }
 
     /**
-     * Describes a host, with its transport and its directory. Add its {@link HostServer#kind kinds}, and start it.
+     * Returns a {@link HostServer} with the settings, transport and data directory of this configuration. Add its
+     * {@link HostServer#kind kinds of groups}, and start it.
      *
-     * @throws IllegalArgumentException also for a setting that a host cannot apply, such as {@code group}
+     * @throws IllegalArgumentException if a setting is missing or out of range, or does not apply to a host, such as
+     *     {@code group}
      */
     public HostServer host() {
         return host(transport());
     }
 
-    /** Likewise, with a {@link #transport()} that you have changed, as for tokens or an authorizer. */
+    /**
+     * Returns a {@link HostServer} like {@link #host()}, but with the given transport. Use it to add options to
+     * {@link #transport()}, such as tokens or an authorizer.
+     */
     public HostServer host(RSocketRaftTransport transport) {
         warnOfEmptySwitches();
         return new HostSettings(values)
@@ -144,7 +164,10 @@ public final class NodeConfig {
                 .directory(directory());
     }
 
-    /** The names of the cluster and its members, and everything that {@link #tune} sets. */
+    /**
+     * Builds the node's {@link RaftSettings}: the names of the cluster, group, node and members, and everything that
+     * {@link #tune} sets.
+     */
     public RaftSettings settings() {
         String cluster = values.parsed(CLUSTER, text -> nameOf("cluster", text));
         String group = values.parsed(GROUP, text -> nameOf("group", text));
@@ -157,8 +180,8 @@ public final class NodeConfig {
     }
 
     /**
-     * Sets the timing, the limits, and the policies for snapshots and sessions, but no names. So it also serves the
-     * simulated nodes of a test.
+     * Applies the configured timing, limits, and policies for snapshots and sessions to a spec. It does not set the
+     * names of the cluster or its nodes, so you can also use it for the simulated nodes of a test.
      */
     public void tune(RaftSettings.Spec spec) {
         tuning.applyTo(spec);

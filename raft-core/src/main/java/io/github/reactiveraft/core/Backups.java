@@ -29,11 +29,11 @@ import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
 
 /**
- * Saves, verifies and restores backup files. What is wrong with a file or a directory is a
+ * Saves, verifies and restores backup files. A problem with a file or a directory is reported as a
  * {@link io.github.reactiveraft.api.spi.StorageException}.
  *
  * <pre>{@code
- * Backups.save(client.backup(), file, BackupProgress.NONE).subscribe(backup -> ...);
+ * Backups.save(client.admin().takeBackup(), file, BackupProgress.NONE).subscribe(backup -> ...);
  * }</pre>
  */
 public final class Backups {
@@ -43,10 +43,12 @@ public final class Backups {
     private Backups() {}
 
     /**
-     * Saves a backup in a new file that only its owner may read. The file gets its name when it is whole, synced and
-     * verified; a failure or a cancellation before that leaves none. Lazy; works and signals on a thread of its own.
+     * Saves a backup in a new file that only its owner may read. The file gets its final name only when it is complete,
+     * synced and verified; a failure or a cancellation before that leaves no file. Nothing happens until you subscribe.
+     * The work runs, and the result is emitted, on a dedicated thread.
      *
-     * @param source from {@link io.github.reactiveraft.api.RaftAdmin#takeBackup()}; its errors are passed on
+     * @param source the bytes of the backup, from {@link io.github.reactiveraft.api.RaftAdmin#takeBackup()}; its errors
+     *     are passed on
      */
     public static Mono<Backup> save(Flux<ByteBuffer> source, Path file, BackupProgress progress) {
         return UserCodeGuard.around(Mono.defer(() -> {
@@ -60,13 +62,13 @@ public final class Backups {
     }
 
     /**
-     * Saves backups like {@link #save}, named by the time, until it is cancelled. The first is due an interval after
-     * the newest one in the directory, or at once. After each success, the oldest backups with the same cluster id are
-     * deleted. Those of other clusters stay.
+     * Saves backups periodically like {@link #save}, until the subscriber cancels. The files are named after their
+     * time. The first backup is due one interval after the newest one in the directory, or at once if there is none.
+     * After each success, the oldest backups with the same cluster id are deleted. Those of other clusters stay.
      *
-     * @param interval from the end of one attempt to the next
-     * @param keepCount how many files stay, from 1
-     * @param onFailure is told of each attempt that failed, and must not block; the schedule goes on
+     * @param interval the time from the end of one attempt to the next
+     * @param keepCount the number of backups to keep, at least 1
+     * @param onFailure is called with the error of each attempt that failed, and must not block; the schedule goes on
      * @return each backup; fails when an attempt finds the node or client closed
      */
     public static Flux<Backup> schedule(
@@ -75,10 +77,12 @@ public final class Backups {
     }
 
     /**
-     * Like {@link #schedule(Flux, Path, Duration, int, Consumer)}, but the first backup does not wait for an interval
-     * after the newest file of <em>another</em> cluster. So a cluster that was just restored is saved at once.
+     * Saves backups periodically like {@link #schedule(Flux, Path, Duration, int, Consumer)}, but ignores the files of
+     * <em>other</em> clusters when it decides when the first backup is due. So a cluster that was just restored is
+     * saved at once.
      *
-     * @param clusterIds from {@link io.github.reactiveraft.api.RaftClient#clusterIds()}; its errors are passed on
+     * @param clusterIds the id of the cluster, from {@link io.github.reactiveraft.api.RaftClient#clusterIds()}; its
+     *     errors are passed on
      */
     public static Flux<Backup> schedule(
             Flux<ByteBuffer> source,
@@ -96,8 +100,9 @@ public final class Backups {
     }
 
     /**
-     * Reads a whole file and checks it. Blocks. Fails as {@code CORRUPT} if it is cut off or changed, as
-     * {@code IDENTITY} if it is no backup, and as {@code VERSION} if it needs a newer release.
+     * Reads a whole backup file, checks its integrity, and returns its description. This method blocks. It throws a
+     * {@code StorageException} with the reason {@code CORRUPT} if the file is truncated or modified, {@code IDENTITY}
+     * if it is not a backup, and {@code VERSION} if it needs a newer release.
      */
     public static Backup verify(Path file, BackupProgress progress) {
         return BackupFiles.verify(file, progress);
@@ -120,16 +125,20 @@ public final class Backups {
     }
 
     /**
-     * Starts a new cluster from a backup, in the empty directory of <em>one</em> node. That node is the only voter at
-     * first. The other members are started with empty directories, and it admits and promotes them by itself.
+     * Restores a backup into the empty data directory of <em>one</em> node, which then starts a new cluster. That node
+     * is the only voter at first. Start the other members with empty directories: the restored node adds them and
+     * promotes them automatically.
      *
-     * <p>Blocks. If it is interrupted, no node starts with what it has written, and it can be repeated.
+     * <p>This method blocks. If it is interrupted, no node will start from the incomplete directory, and you can repeat
+     * the call.
      *
-     * @param backup gives the cluster and the group their names, see {@link Backup#forCluster}
+     * @param backup the backup, which also determines the names of the new cluster and group, see
+     *     {@link Backup#forCluster}
      * @param members the members that the cluster is to have, with the node among the voters. They need addresses
      *     unless the node's transport knows them
      * @return the identity of the new cluster
-     * @throws IllegalArgumentException if the node is not one of the voters, or the clock is behind the backup
+     * @throws IllegalArgumentException if the node is not one of the voters, or this machine's clock is earlier than
+     *     the time of the backup
      */
     public static ClusterIdentity restore(
             Backup backup, NodeId node, Members members, Path directory, BackupProgress progress) {
@@ -138,13 +147,14 @@ public final class Backups {
     }
 
     /**
-     * Fills the empty directory of one member of a new cluster, and must be called for every member. Blocks. If it is
-     * interrupted, no node starts with what it has written, and it can be repeated. Prefer {@link #restore(Backup,
-     * NodeId, Members, Path, BackupProgress)}, which is called once and needs no moment.
+     * Restores a backup into the empty data directory of one member of a new cluster, and must be called for every
+     * member. This method blocks. If it is interrupted, no node will start from the incomplete directory, and you can
+     * repeat the call. Prefer {@link #restore(Backup, NodeId, Members, Path, BackupProgress)}, which is called once and
+     * needs no {@code moment}.
      *
      * @param backup the same for all members
      * @param moment the time at which this restore began, <em>the same for all members, and new for each restore</em>.
-     *     It lifts the new cluster's indexes above all that clients can have seen
+     *     The new cluster derives its log indexes from it, so that they exceed all that clients can have seen
      * @param settings the cluster, group, node and members that the node will be started with
      * @throws IllegalArgumentException if the moment is not within the last 24 hours, or the node is set to join
      */
@@ -164,7 +174,8 @@ public final class Backups {
     }
 
     /**
-     * Like {@link #restore(Backup, Instant, RaftSettings, Path, BackupProgress)}, for voters with addresses.
+     * Restores a backup for one member like {@link #restore(Backup, Instant, RaftSettings, Path, BackupProgress)}, but
+     * takes the voters with their addresses instead of settings.
      *
      * @param members the same for all members; only the voters and their addresses are used
      * @return the identity of the new cluster, which is the same on all members

@@ -81,42 +81,47 @@ public final class RaftServer<C, Q, R> {
      * Begins the configuration of a node.
      *
      * @param machine a new state machine. The start fails if another node uses it, or has left its state in it. Only a
-     *     {@link BlockingStateMachine}, which each start clears or opens anew, can serve one node after another
+     *     {@link BlockingStateMachine}, which each start clears or opens anew, can be reused after its node has stopped
      */
     public static <C, Q, R> RaftServer<C, Q, R> of(StateMachine<C, Q, R> machine, RaftSettings settings) {
         return new RaftServer<>(machine, settings, new NodeSetup());
     }
 
-    /** Connects the node to its peers. Required, also for a cluster of one. */
+    /**
+     * Sets the transport that connects the node to the other members. It is required, even for a cluster of one node.
+     */
     public RaftServer<C, Q, R> transport(RaftTransport transport) {
         return with(next -> next.transport = transport);
     }
 
-    /** Stores the log, term and vote. Required. */
+    /** Sets the storage for the log, term and vote. Either this or {@link #directory} is required. */
     public RaftServer<C, Q, R> storage(LogStorage storage) {
         return with(next -> next.storage = storage);
     }
 
-    /** Stores everything in files of this directory, which is created if it is missing. Each node needs its own. */
+    /**
+     * Stores the node's data in this directory, which is created if it is missing. Each node needs its own directory.
+     */
     public RaftServer<C, Q, R> directory(Path directory) {
         return storage(RaftStorage.in(directory).log());
     }
 
     /**
-     * Bootstraps a cluster only when all initial members answer and are empty. By default, a majority of them is
+     * Bootstraps a cluster only when all initial members answer and have no data. By default, a majority of them is
      * enough, so members that have lost their disks together can bootstrap a second cluster while the others are down.
-     * Set it on all members, and keep it for good.
+     * Set it on all members, and leave it set permanently.
      */
     public RaftServer<C, Q, R> strictBootstrap() {
         return with(next -> next.options = next.options.withStrictBootstrap());
     }
 
     /**
-     * Holds back the features above a level, so that members can still be rolled back to an earlier release. Level 1
-     * gives the cluster its id, and allows snapshots of files; level 2 lets services log their writes in place of their
-     * commands. By default, the cluster switches to a level as soon as all members support it. A switch is final: a
-     * lower level here does not undo it. The level also holds back the commands of the recipes, see
-     * {@link StateMachine#commandVersionAt}. The manual's page on upgrades has the level for each release.
+     * Keeps the cluster from enabling features above this level, so that members can still be rolled back to an earlier
+     * release. Level 1 gives the cluster its id, and allows snapshots of files; level 2 lets services log their writes
+     * in place of their commands. By default, the cluster switches to a level as soon as all members support it. A
+     * switch is final: a lower level here does not undo it. The level also limits which commands of the recipes are
+     * available, see {@link StateMachine#commandVersionAt}. The manual's page on upgrades has the level for each
+     * release.
      *
      * @throws IllegalArgumentException if the level is negative
      */
@@ -125,9 +130,10 @@ public final class RaftServer<C, Q, R> {
     }
 
     /**
-     * Runs the node on schedulers of the caller, which outlive it. Each must run one task at a time, in order. Tasks of
-     * {@code io} block and must not be interrupted. Default: a thread for {@code io}, and for {@code loop} the
-     * {@link RaftTransport#lane transport's} or another thread.
+     * Runs the node on your own schedulers: {@code loop} for the protocol, and {@code io} for file operations. They
+     * must outlive the node. Each must run one task at a time, in order. Tasks of {@code io} block and must not be
+     * interrupted. By default, the node creates a thread for {@code io}. For {@code loop}, it uses the
+     * {@link RaftTransport#lane transport's thread} if the transport offers one, and otherwise creates another.
      */
     public RaftServer<C, Q, R> schedulers(Scheduler loop, Scheduler io) {
         NodeSchedulers schedulers = NodeSchedulers.lent(loop, io);
@@ -135,12 +141,12 @@ public final class RaftServer<C, Q, R> {
     }
 
     /**
-     * Runs a {@link BlockingStateMachine} on schedulers of the caller, which outlive the node. The node takes one
-     * worker of each, which must run one task at a time, as those of {@code Schedulers.boundedElastic()} do. Default:
-     * two threads of the node. Other state machines do not use them.
+     * Runs a {@link BlockingStateMachine} on your own schedulers, which must outlive the node. The node takes one
+     * worker of each, which must run one task at a time, as those of {@code Schedulers.boundedElastic()} do. By
+     * default, the node creates two threads. Other state machines do not use them.
      *
-     * @param state for the methods of the state machine
-     * @param queries for its views and the streams of its snapshots; a second worker handles the files of checkpoints
+     * @param state runs the methods of the state machine
+     * @param queries runs its views and the streams of its snapshots; a second worker handles the files of checkpoints
      */
     public RaftServer<C, Q, R> stateMachineSchedulers(Scheduler state, Scheduler queries) {
         Supplier<MachineSchedulers> lent = () -> MachineSchedulers.lent(state, queries);
@@ -148,22 +154,26 @@ public final class RaftServer<C, Q, R> {
     }
 
     /**
-     * Lets a state machine that is no {@link FileStateMachine} restore the snapshots of one: those of other members,
-     * and those that this node has written with another store.
+     * Sets the codec with which an ordinary state machine can restore snapshots that a {@link FileStateMachine} wrote.
+     * It is needed if other members keep their state in files, or if this node did so before.
      */
     public RaftServer<C, Q, R> checkpointCodec(CheckpointCodec codec) {
         return with(next -> next.codec = codec);
     }
 
     /**
-     * Where the node makes the directory of a {@link FileStateMachine} if its storage is no plain {@link #directory},
-     * as in tests. Default: the system's temporary directory.
+     * Sets where the node creates the working directory of a {@link FileStateMachine} when the node's storage is not a
+     * plain {@link #directory}, as in tests. The default is the system's temporary directory.
      */
     public RaftServer<C, Q, R> temporaryDirectory(Path parent) {
         return with(next -> next.temporary = parent);
     }
 
-    /** @deprecated Use {@link #schedulers}. */
+    /**
+     * Runs the node on your own schedulers.
+     *
+     * @deprecated Use {@link #schedulers}.
+     */
     @Deprecated(since = "0.3")
     @SuppressWarnings("InlineMeSuggester")
     public RaftServer<C, Q, R> lanes(Scheduler loop, Scheduler io) {
@@ -171,37 +181,38 @@ public final class RaftServer<C, Q, R> {
     }
 
     /**
-     * Whether {@link #start} first runs a fail-over in memory, so that the JVM has loaded the code of a leader before
-     * clients wait for it. Only the first warm-up in a JVM takes time. Turn it off if a quick start matters more than
-     * the first fail-over, as in a test or for a single node. It is on by default, unless the node runs on
-     * {@link #schedulers schedulers of the caller}.
+     * Sets whether {@link #start} first runs a fail-over in memory, so that the JVM has loaded the code of a leader
+     * before clients wait for it. Only the first warm-up in a JVM takes time. Turn it off if a quick start matters more
+     * than the first fail-over, as in a test or for a single node. It is on by default, unless the node runs on
+     * {@link #schedulers your own schedulers}.
      */
     public RaftServer<C, Q, R> warmUp(boolean isOn) {
         return with(next -> next.warmsUp = isOn);
     }
 
-    /** Replaces the machine's clocks. */
+    /** Replaces the system clocks that the node reads, for example with simulated ones. */
     public RaftServer<C, Q, R> time(NodeTime time) {
         return with(next -> next.time = time);
     }
 
-    /** Replaces the source of randomness; it is used by one thread only. */
+    /** Replaces the node's random generator. Only one thread uses it, so it need not be thread-safe. */
     public RaftServer<C, Q, R> random(RandomGenerator random) {
         return with(next -> next.random = random);
     }
 
-    /** Reports every step to a test kit. */
+    /** Sets an observer that sees every step of the protocol. It is meant for test kits. */
     public RaftServer<C, Q, R> observe(StepObserver observer) {
         return with(next -> next.observer = observer);
     }
 
     /**
-     * Starts the node: opens the storage, then the transport, and last the streams. It does not block the subscriber's
-     * thread. Cancelling closes what is open by then. After a busy port or a locked directory, it can be subscribed to
-     * again, as by {@code retryWhen}.
+     * Starts the node: opens the storage, starts the transport, and then runs the protocol. It does not block the
+     * subscriber's thread. Cancelling closes whatever was already opened. If the start fails because the port is in use
+     * or the directory is locked, you can subscribe again, for example with {@code retryWhen}.
      *
-     * @return the running node; or {@link RaftException.Fatal} with one clear line (directory in use or not ours,
-     *     damaged file, busy port, used state machine), after everything was closed again
+     * @return the running node; or {@link RaftException.Fatal}, after everything was closed again. Its message gives
+     *     the reason in one line: for example, the directory is in use or belongs to another node, a file is damaged,
+     *     the port is in use, or the state machine was used before
      */
     public Mono<RaftNode<C, Q, R>> start() {
         return UserCodeGuard.around(setup.onStartThread(settings.node(), Mono.defer(() -> {

@@ -7,8 +7,8 @@ import io.github.reactiveraft.api.StateMachine;
 public interface ReplicaStore {
 
     /**
-     * Begins the configuration of a replica, on a thread that may block. The host takes the state machine and the
-     * {@link RaftServer#checkpointCodec codec} from it, and sets everything else itself.
+     * Returns the configuration of one replica. It is called on a thread that may block. The host takes only the state
+     * machine and the {@link RaftServer#checkpointCodec codec} from it, and sets everything else itself.
      */
     <C, Q, R> RaftServer<C, Q, R> server(StateMachine<C, Q, R> machine, RaftSettings settings);
 }

@@ -17,9 +17,9 @@ import reactor.core.Disposable;
 import reactor.core.Disposables;
 
 /**
- * The meters of a host: {@code new HostMetrics(host).bindTo(registry)}. Replicas are added up by the tag {@code kind},
- * so the number of meters does not grow with the groups. All have the tag {@code node}, and leave their registries when
- * the host ends or this is closed. For any thread.
+ * The meters of a host: {@code new HostMetrics(host).bindTo(registry)}. The values of all replicas of one kind are
+ * combined under the tag {@code kind}, so the number of meters does not grow with the groups. All have the tag
+ * {@code node}, and are removed from their registries when the host stops or this binder is closed. Thread-safe.
  *
  * <p>A {@link RaftHost#singleNode single node} gets the meters of {@link RaftMetrics} instead.
  */
@@ -29,22 +29,23 @@ public final class HostMetrics implements MeterBinder, AutoCloseable {
     private final Tags tags;
     private final Disposable.Composite bindings = Disposables.composite();
 
-    /** Measures nothing before {@link #bindTo}. */
+    /** Creates a binder for the meters of a host. Nothing is measured until {@link #bindTo} is called. */
     public HostMetrics(RaftHost host) {
         this(host, Tags.empty());
     }
 
-    /** With more tags for every meter, such as the name of the cluster. */
+    /** Creates a binder that adds these tags to every meter of the host, for example the name of the cluster. */
     public HostMetrics(RaftHost host, Iterable<Tag> tags) {
         this.host = Objects.requireNonNull(host, "host");
         this.tags = Tags.of("node", host.id().value()).and(tags);
     }
 
     /**
-     * Registers the meters. Those of a kind appear with its first replica on this host, and then stay.
+     * Registers the meters. The meters for a kind of group appear with the first replica of that kind on this host, and
+     * then stay.
      *
-     * @throws IllegalArgumentException if the registry has the meters of a host with the same tags, or a single node
-     *     cannot be measured
+     * @throws IllegalArgumentException if the registry already has the meters of a host with the same tags, or a single
+     *     node cannot be measured
      */
     @Override
     public void bindTo(MeterRegistry registry) {
@@ -69,7 +70,7 @@ public final class HostMetrics implements MeterBinder, AutoCloseable {
         keep(host.terminated().subscribe(null, failure -> close(), this::close));
     }
 
-    /** Removes the meters and stops measuring, for good. The host goes on. */
+    /** Removes the meters, and stops measuring permanently. The host keeps running. */
     @Override
     public void close() {
         bindings.dispose();

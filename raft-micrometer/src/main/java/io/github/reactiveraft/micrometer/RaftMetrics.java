@@ -9,19 +9,19 @@ import io.micrometer.core.instrument.binder.MeterBinder;
 import java.util.Objects;
 
 /**
- * The meters of one node: {@code new RaftMetrics(node).bindTo(registry)}. They have the tag {@code node}, and leave
- * their registries when the node ends or this is closed. For any thread.
+ * The meters of one node: {@code new RaftMetrics(node).bindTo(registry)}. They have the tag {@code node}, and are
+ * removed from their registries when the node stops or this binder is closed. Thread-safe.
  */
 public final class RaftMetrics implements MeterBinder, AutoCloseable {
 
     private final HostMetrics metrics;
 
-    /** Measures nothing before {@link #bindTo}. */
+    /** Creates a binder for the meters of a node. Nothing is measured until {@link #bindTo} is called. */
     public RaftMetrics(RaftNode<?, ?, ?> node) {
         this(node, Tags.empty());
     }
 
-    /** With more tags for every meter, such as the name of the cluster. */
+    /** Creates a binder that adds these tags to every meter of the node, for example the name of the cluster. */
     public RaftMetrics(RaftNode<?, ?, ?> node, Iterable<Tag> tags) {
         metrics = new HostMetrics(new NodeAsHost(Objects.requireNonNull(node, "node"), node.groupName()), tags);
     }
@@ -29,15 +29,15 @@ public final class RaftMetrics implements MeterBinder, AutoCloseable {
     /**
      * Registers the meters.
      *
-     * @throws IllegalArgumentException if the registry has the meters of a node with the same tags, or the node cannot
-     *     be measured
+     * @throws IllegalArgumentException if the registry already has the meters of a node with the same tags, or the node
+     *     cannot be measured
      */
     @Override
     public void bindTo(MeterRegistry registry) {
         metrics.bindTo(registry);
     }
 
-    /** Removes the meters and stops measuring, for good. The node goes on. */
+    /** Removes the meters, and stops measuring permanently. The node keeps running. */
     @Override
     public void close() {
         metrics.close();

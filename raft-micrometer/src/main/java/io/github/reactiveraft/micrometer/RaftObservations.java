@@ -17,8 +17,9 @@ import reactor.core.publisher.Mono;
 import reactor.util.context.Context;
 
 /**
- * Observes commands: {@code raft.submit} where one is submitted, and {@code raft.command} on the leader, until it is
- * applied. With a tracer in both registries, the second is a child of the first. For any thread.
+ * Creates Micrometer observations for tracing commands. {@code raft.submit} is recorded in the process that submits a
+ * command, and {@code raft.command} on the leader, until the command is applied. If the registries on both sides have a
+ * tracer, the second span is a child of the first. Thread-safe.
  */
 public final class RaftObservations {
 
@@ -31,7 +32,10 @@ public final class RaftObservations {
         this.registry = Objects.requireNonNull(registry, "registry");
     }
 
-    /** Observes each subscription of a command: {@code client.submit(command).as(observations::submit)}. */
+    /**
+     * Records a {@code raft.submit} observation for each subscription to a command:
+     * {@code client.submit(command).as(observations::submit)}.
+     */
     public <R> Mono<R> submit(Mono<R> submission) {
         return Mono.deferContextual(context -> {
             Map<String, String> headers = new TreeMap<>();
@@ -50,7 +54,8 @@ public final class RaftObservations {
     }
 
     /**
-     * Observes the commands with a trace that a node takes as the leader, until the result is disposed.
+     * Records a {@code raft.command} observation for each command with a trace context that this node accepts as the
+     * leader. Dispose the result to stop.
      *
      * @throws IllegalArgumentException if the node cannot be measured
      */

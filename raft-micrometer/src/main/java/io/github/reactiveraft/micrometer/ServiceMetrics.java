@@ -33,11 +33,12 @@ import reactor.util.Logger;
 import reactor.util.Loggers;
 
 /**
- * The failed work of services, and the backlog of their consumers: {@code new ServiceMetrics(node,
- * tags).bindTo(registry)}. The meters have the tags {@code node} and {@code raft_service}, and leave their registries
- * when the node or host ends or this is closed. For any thread.
+ * The meters of services, for their failed work, their quota usage and the backlog of their consumers: {@code new
+ * ServiceMetrics(node, tags).bindTo(registry)}. The meters have the tags {@code node} and {@code raft_service}, and are
+ * removed from their registries when the node or host stops or this binder is closed. Thread-safe.
  *
- * <p>Every 5 s, it reads the status of each local replica that has applied something. That involves no other member.
+ * <p>Every 5 s, it reads the status of each local replica that has applied entries since the last read. That involves
+ * no other member.
  */
 public final class ServiceMetrics implements MeterBinder, AutoCloseable {
 
@@ -60,15 +61,19 @@ public final class ServiceMetrics implements MeterBinder, AutoCloseable {
             long usedBytes,
             long quotaBytes) {}
 
-    /** For a node that runs a service, with more tags for every meter, such as the name of the cluster. */
+    /**
+     * Creates a binder for a node that runs a service. It adds the tags to every meter, for example the name of the
+     * cluster.
+     */
     public ServiceMetrics(RaftNode<ServiceMessage, ServiceMessage, ServiceMessage> node, Iterable<Tag> tags) {
         this(new NodeAsHost(node, node.groupName()), Set.of(node.groupName()), tags);
     }
 
     /**
-     * For a host. Its replicas of a service, such as shards, are added up.
+     * Creates a binder for the services on a host. Failed work and backlogs are summed over the host's replicas of a
+     * service, such as its shards. The quota usage is that of the fullest replica.
      *
-     * @param kinds those of the host's kinds that are services
+     * @param kinds the names of the host's kinds of groups that run services
      */
     public ServiceMetrics(RaftHost host, Set<String> kinds, Iterable<Tag> tags) {
         this(host, Set.copyOf(kinds), tags, SharedSchedulers.timers());
@@ -81,7 +86,10 @@ public final class ServiceMetrics implements MeterBinder, AutoCloseable {
         this.timers = timers;
     }
 
-    /** The meters of a service and its consumers appear when its first replica has been read, and then stay. */
+    /**
+     * Starts measuring. The meters of a service and its consumers appear once the status of one of its replicas has
+     * been read, and then stay registered.
+     */
     @Override
     public void bindTo(MeterRegistry registry) {
         Binding binding = new Binding(new MeterSet(registry, tags));
@@ -99,7 +107,7 @@ public final class ServiceMetrics implements MeterBinder, AutoCloseable {
         bindings.add(host.terminated().subscribe(null, failure -> close(), this::close));
     }
 
-    /** Removes the meters and stops measuring, for good. The node or host goes on. */
+    /** Removes the meters, and stops measuring permanently. The node or host keeps running. */
     @Override
     public void close() {
         bindings.dispose();

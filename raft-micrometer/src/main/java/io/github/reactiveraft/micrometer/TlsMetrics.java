@@ -13,8 +13,8 @@ import java.util.Locale;
 import java.util.Objects;
 
 /**
- * The meters of a node's transport with TLS. They have the tag {@code node}, and leave their registries when the node
- * ends.
+ * The meters of a transport that uses TLS: refusals, the certificate's expiry, failed reloads and plaintext
+ * connections. They have the tag {@code node}, and are removed from their registries when the node or host stops.
  */
 public final class TlsMetrics implements MeterBinder {
 
@@ -22,12 +22,20 @@ public final class TlsMetrics implements MeterBinder {
     private final SecurityStatus security;
     private final Tags tags;
 
-    /** @param security of the transport that the node was started with */
+    /**
+     * Creates a binder for the TLS meters of a node, and adds the tags to every meter.
+     *
+     * @param security the result of {@code security()} of the transport that the node was started with
+     */
     public TlsMetrics(RaftNode<?, ?, ?> node, SecurityStatus security, Iterable<Tag> tags) {
         this(new NodeAsHost(node, node.groupName()), security, tags);
     }
 
-    /** Likewise, for a host. */
+    /**
+     * Creates a binder for the TLS meters of a host, and adds the tags to every meter.
+     *
+     * @param security the result of {@code security()} of the transport that the host was started with
+     */
     public TlsMetrics(RaftHost host, SecurityStatus security, Iterable<Tag> tags) {
         this.host = host;
         this.security = Objects.requireNonNull(security, "security");

@@ -1,4 +1,4 @@
-/** The meters of a node, for Micrometer. */
+/** Micrometer meters and observations. Start with {@link io.github.reactiveraft.micrometer.RaftMetrics}. */
 @NullMarked
 package io.github.reactiveraft.micrometer;
 

@@ -30,13 +30,14 @@ public final class RocksDbStore {
         this.memoryBytes = memoryBytes;
     }
 
-    /** A store with 256 MiB of memory. */
+    /** Returns the default configuration, in which each state machine has a budget of 256 MiB of off-heap memory. */
     public static RocksDbStore defaults() {
         return new RocksDbStore(DEFAULT_MEMORY_BYTES, null);
     }
 
     /**
-     * The same with another budget for the memory outside the heap: for caches, write buffers, compactions and backups.
+     * Returns a copy with another budget of off-heap memory, which covers caches, write buffers, compactions and
+     * backups.
      *
      * @throws IllegalArgumentException unless it is 32 MiB to 1,024 GiB
      */
@@ -48,7 +49,10 @@ public final class RocksDbStore {
         return new RocksDbStore(bytes, shared == null ? null : new StoreMemory(bytes, true));
     }
 
-    /** The same with one budget for all state machines that are made with the result, such as those of a host. */
+    /**
+     * Returns a copy whose state machines all share one memory budget, instead of having one each. Use it for the
+     * replicas of a host, for example.
+     */
     public RocksDbStore shared() {
         return new RocksDbStore(memoryBytes, new StoreMemory(memoryBytes, true));
     }
@@ -57,26 +61,27 @@ public final class RocksDbStore {
         return shared == null ? new StoreMemory(memoryBytes, false) : shared;
     }
 
-    /** Whether this is the state machine of a service or of the recipes. */
+    /** Whether the state machine can be stored in RocksDB, which is true for those of services and of the recipes. */
     public static boolean supports(StateMachine<?, ?, ?> machine) {
         return machine instanceof StoredState.Owner;
     }
 
     /**
-     * A state machine that behaves like a new one on the heap, which it uses up. The native library is loaded when its
-     * node starts.
+     * Wraps a new state machine of a service or the recipes, so that it behaves the same but keeps its state in
+     * RocksDB. Do not use the given instance for anything else. The native library is loaded when the node starts.
      *
-     * @throws IllegalArgumentException unless it is {@link #supports supported}
+     * @throws IllegalArgumentException if the state machine is not {@link #supports supported}
      */
     public <C, Q, R> FileStateMachine<C, Q, R> onDisk(StateMachine<C, Q, R> machine) {
         return new RocksDbMachine<>(machine, stateOf(machine), budget());
     }
 
     /**
-     * For {@code RaftServer.checkpointCodec}: lets a state machine that stays on the heap restore the snapshots of
-     * members on disk. The native library is loaded when there is such a snapshot.
+     * Returns a codec with which a member that keeps its state on the heap can restore the snapshots of members that
+     * use RocksDB. Pass it to {@code RaftServer.checkpointCodec}. The native library is loaded only when there is such
+     * a snapshot.
      *
-     * @throws IllegalArgumentException unless it is {@link #supports supported}
+     * @throws IllegalArgumentException if the state machine is not {@link #supports supported}
      */
     public CheckpointCodec checkpointCodec(StateMachine<?, ?, ?> machine) {
         return new RocksDbCodec(stateOf(machine), budget());

@@ -8,8 +8,10 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Gives a controller's method a {@link ServiceClient} that is {@link ServiceClient#withIdempotencyKey bound} to the
- * {@code Idempotency-Key} of its request. Each command through it runs once, on any thread and after any operator:
+ * Marks a parameter of a controller method that receives a {@link ServiceClient} that is
+ * {@link ServiceClient#withIdempotencyKey bound} to the {@code Idempotency-Key} header of the HTTP request. If the
+ * request is repeated with the same key, each command submitted through this client still runs only once. That holds on
+ * any thread and after any operator:
  *
  * <pre>{@code
  * Mono<Long> pay(@RequestBody Pay pay, @Idempotent ServiceClient bank) {
@@ -17,9 +19,10 @@ import java.lang.annotation.Target;
  * }
  * }</pre>
  *
- * <p>If the header cannot be used, its commands are refused. Without the header, they have no keys. Add a
- * {@code Qualifier} to choose among several services. For a client that is not a bean, take a
- * {@link ServiceClient.KeySource} instead, and pass it to {@link ServiceClient#withKeysFrom}.
+ * <p>If the header is present but cannot be used, the client's commands are refused. Without the header, they run
+ * without idempotency keys. Add a {@code Qualifier} to choose among several services. For a client that is not a bean,
+ * declare a parameter of type {@link ServiceClient.KeySource} instead, and pass it to
+ * {@link ServiceClient#withKeysFrom}.
  */
 @Target(ElementType.PARAMETER)
 @Retention(RetentionPolicy.RUNTIME)

@@ -25,11 +25,13 @@ import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
 
 /**
- * Starts a node or a host if the application has a directory or a name, and else a remote client.
+ * The auto-configuration that starts a node, a host or a remote client. The application runs a node or a host if
+ * {@code raft.node} is set, or if {@code raft.directory} is set without {@code raft.seeds}. Otherwise it is a remote
+ * client.
  *
- * <p>The dependencies of the beans order the shutdown. Spring stops the web server before it destroys any bean,
- * destroys a bean after those that use it, and waits for the {@code Mono} of each {@code close()}.
- * {@link SessionCloseOrder} adds the dependencies that Spring cannot see.
+ * <p>The dependencies of the beans determine the order of the shutdown. Spring stops the web server before it destroys
+ * any bean, destroys a bean after those that use it, and waits for the {@code Mono} of each {@code close()}. The
+ * starter adds the dependencies that Spring cannot see.
  */
 @AutoConfiguration(
         afterName = {

@@ -5,23 +5,29 @@ import io.github.reactiveraft.core.HostServer;
 import io.github.reactiveraft.transport.rsocket.RSocketRaftClient;
 import io.github.reactiveraft.transport.rsocket.RSocketRaftTransport;
 
-/** A bean that sets what has no property. All such beans are applied in their order, after the properties. */
+/**
+ * Implement this interface in a bean to configure options that have no {@code raft.*} property. All such beans are
+ * applied in their order, after the properties.
+ */
 public interface RaftCustomizer {
 
     /** Changes the settings of the node, and of the simulated nodes of a test slice. */
     default void settings(RaftSettings.Spec settings) {}
 
-    /** Returns the transport for the node. */
+    /** Customizes the node's transport. The transport is immutable, so return the changed copy. */
     default RSocketRaftTransport transport(RSocketRaftTransport transport) {
         return transport;
     }
 
-    /** Returns the configuration for a host, as with further kinds of groups. A test slice does not call this. */
+    /**
+     * Customizes a host, for example to add kinds of groups, and returns the configuration to use. A test slice does
+     * not call this.
+     */
     default HostServer host(HostServer host) {
         return host;
     }
 
-    /** Returns the configuration for a remote client. */
+    /** Customizes a remote client. The configuration is immutable, so return the changed copy. */
     default <C, Q, R> RSocketRaftClient<C, Q, R> client(RSocketRaftClient<C, Q, R> client) {
         return client;
     }

@@ -23,7 +23,10 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import reactor.core.publisher.Mono;
 
-/** {@code /actuator/raft}: every member's status, and what is wrong. It works without a leader, and changes nothing. */
+/**
+ * The Actuator endpoint {@code /actuator/raft}, which reports every member's status and any problems. It works without
+ * a leader, and changes nothing.
+ */
 @Endpoint(id = "raft")
 public final class RaftEndpoint {
 
@@ -39,7 +42,10 @@ public final class RaftEndpoint {
         this.client = beans.getBean(RaftAutoConfiguration.CLIENT);
     }
 
-    /** Asks all members. If none can be asked, the answer has the {@code problem} instead of them. */
+    /**
+     * Returns the status of all members and a diagnosis; for a cluster of hosts, it returns the hosts and groups. If
+     * the cluster cannot be queried, the result has a field {@code problem} with the error message instead.
+     */
     @ReadOperation
     public Mono<Map<String, Object>> raft() {
         return ask().onErrorResume(RaftException.class, failure -> {

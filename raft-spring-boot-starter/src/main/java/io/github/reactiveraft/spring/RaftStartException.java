@@ -5,8 +5,8 @@ import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 
 /**
- * The node or client of an application cannot start. Spring Boot shows the cause and the next step, without a stack
- * trace.
+ * Thrown when the node or client of an application cannot start. Spring Boot reports the cause and how to fix it,
+ * without a stack trace.
  */
 public final class RaftStartException extends RuntimeException {
 

@@ -25,9 +25,9 @@ import org.springframework.test.context.junit.jupiter.SpringExtension;
  * time. It needs raft-test and spring-boot-starter-test.
  *
  * <p>Each test gets a new context, with a {@link RaftCluster} that has a leader, a {@link RaftClient} and, as in
- * production, a {@code ServiceClient} or {@link Recipes}. A {@link RaftNode} is n1, until that crashes. Time moves
- * while the test's thread waits in a StepVerifier, in {@code block()} or in an adapter of the recipes. {@link Seeds}
- * repeats a test with several seeds.
+ * production, a {@code ServiceClient} or {@link Recipes}. An injected {@link RaftNode} is the node n1, and is valid
+ * until that node crashes. Virtual time advances while the test's thread waits in a StepVerifier, in {@code block()} or
+ * in an adapter of the recipes. {@link Seeds} repeats a test with several seeds.
  *
  * <p>With {@code raft.hosting.enabled}, the context has a {@code HostCluster} with all groups instead.
  *

@@ -26,12 +26,12 @@ import reactor.util.context.ContextView;
  * }
  * }</pre>
  *
- * <p>The JSON omits and masks what the application's Jackson does. It has fields with their default too, and a number
- * that JavaScript would round is a string.
+ * <p>The JSON omits and masks the same fields as the application's Jackson configuration. It includes fields that have
+ * their default value. A number that JavaScript would round is written as a string.
  *
- * <p>A stream has a comment every 15 s, so that proxies keep it open. It completes when the application begins to shut
- * down. It never fails, because an {@code EventSource} gives up after an error status: an error is logged, and the
- * stream ends with an event named {@code failure}. For any thread.
+ * <p>A stream sends a comment every 15 s, so that proxies keep it open. It completes when the application begins to
+ * shut down. It never fails, because an {@code EventSource} gives up after an error status: an error is logged, and the
+ * stream ends with an event named {@code failure}. This class is thread-safe.
  */
 public final class ServerSentEvents {
 
@@ -68,10 +68,11 @@ public final class ServerSentEvents {
     }
 
     /**
-     * One message for each update of {@link ServiceClient#follow}, whose data has the form of {@link Update#json}.
+     * Streams the rows in a range of a table, and their changes. It sends one message for each update of
+     * {@link ServiceClient#follow}, with data in the format of {@link Update#json}.
      *
-     * @param request its {@code Last-Event-ID} says where to continue. If that is not possible, the stream begins with
-     *     a reset
+     * @param request the headers of the HTTP request, whose {@code Last-Event-ID} says where to resume. If resuming is
+     *     not possible, the stream begins with a reset
      */
     public Flux<ServerSentEvent<String>> follow(Table<?, ?> table, Range range, HttpHeaders request) {
         String last = request.getFirst(LAST_EVENT_ID);
@@ -103,10 +104,11 @@ public final class ServerSentEvents {
     }
 
     /**
-     * One message for each event of {@link ServiceClient#events}, whose data is the event. If events were missed, it
-     * sends an event named {@code gap}, and goes on with those from then on.
+     * Streams the service's events of one type. It sends one message for each event of {@link ServiceClient#events},
+     * with the event as JSON data. If events were missed, it sends an event named {@code gap}, and continues with new
+     * events.
      *
-     * @param request its {@code Last-Event-ID} says where to continue
+     * @param request the headers of the HTTP request, whose {@code Last-Event-ID} says where to resume
      */
     public Flux<ServerSentEvent<String>> events(Class<?> type, HttpHeaders request) {
         Flux<ServerSentEvent<String>> afterGap = fromNow(type)

@@ -9,7 +9,8 @@ import java.time.Instant;
  * @param cluster the name of the cluster that it is for
  * @param group the name of the consensus group
  * @param index the last log index that it contains
- * @param logTime the log time of that entry; an idle cluster's is older than the backup
+ * @param logTime the log time of that entry; if the cluster was idle, this is earlier than the time at which the backup
+ *     was taken
  * @param byteCount the length of the file
  * @param checksum the SHA-256 at the end of the file, of all bytes before it, in hexadecimal
  */

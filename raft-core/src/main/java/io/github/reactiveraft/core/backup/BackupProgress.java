@@ -1,12 +1,18 @@
 package io.github.reactiveraft.core.backup;
 
-/** Is told how far the work on a backup file is, on the thread that does it. If it throws, the work fails. */
+/**
+ * A listener for the progress of saving, verifying or restoring a backup. It is called on the thread that does the
+ * work. If it throws, the operation fails.
+ */
 @FunctionalInterface
 public interface BackupProgress {
 
-    /** For callers that do not want to know. */
+    /** A listener that ignores the progress. */
     BackupProgress NONE = (doneBytes, totalBytes) -> {};
 
-    /** While a backup is saved, the total is an estimate. In the last call, both numbers are the length of the file. */
+    /**
+     * Reports how many bytes have been processed so far. While a backup is saved, the total is an estimate. In the last
+     * call, both numbers are the length of the file.
+     */
     void advanced(long doneBytes, long totalBytes);
 }

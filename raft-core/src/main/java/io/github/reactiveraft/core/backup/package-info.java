@@ -1,4 +1,4 @@
-/** What {@code Backups} tells about backup files. */
+/** The description of a backup file and the progress listener, which {@code Backups} uses. */
 @NullMarked
 package io.github.reactiveraft.core.backup;
 

@@ -9,7 +9,7 @@ import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
 import reactor.util.retry.Retry;
 
-/** Runs file work: one task at a time, in the order of subscription. */
+/** Runs blocking file operations on a node's I/O scheduler, one at a time, in the order of subscription. */
 public final class IoLane {
 
     private static final Duration PAUSE_WITHOUT_ROOM = Duration.ofSeconds(1);
@@ -42,7 +42,7 @@ public final class IoLane {
         });
     }
 
-    /** Like {@link #call}, for work without a result. */
+    /** Runs work without a result on the I/O thread, like {@link #call}. */
     public Mono<Void> run(Runnable work) {
         return call(() -> {
                     work.run();
@@ -52,8 +52,9 @@ public final class IoLane {
     }
 
     /**
-     * Runs the work now. Wraps errors of the virtual machine, for example a class that cannot be loaded: Reactor would
-     * throw them on the spot, and the subscriber would wait for ever.
+     * Runs the work on the calling thread. A {@link LinkageError} or {@link VirtualMachineError} is wrapped in an
+     * {@link IllegalStateException}, because Reactor would rethrow it instead of signalling it, and the subscriber
+     * would wait for ever.
      */
     public static <T> T runNow(Supplier<T> work) {
         try {
@@ -64,11 +65,11 @@ public final class IoLane {
     }
 
     /**
-     * Runs the work like {@link #call}, and repeats it every second while the storage has no room for it: such an
-     * attempt has changed nothing. Other failures are passed on.
+     * Runs the work like {@link #call}, and repeats it every second while the storage is full. That is safe, because
+     * such an attempt has changed nothing. Other failures are passed on.
      *
-     * @param time measures the pause between two attempts
-     * @param onFull receives each failure for lack of room, on the io thread
+     * @param time the scheduler for the pause between two attempts
+     * @param onFull receives each failure for lack of space, on the io thread
      */
     public <T> Mono<T> untilThereIsRoom(Supplier<T> work, Scheduler time, Consumer<StorageException> onFull) {
         Mono<T> once = call(work);

@@ -13,10 +13,10 @@ import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
 
 /**
- * What a node is built from.
+ * The settings and components from which a node is built.
  *
- * @param loop runs one task at a time: steps, timers, streams, apply
- * @param io runs one task at a time, which may block: file work
+ * @param loop runs the protocol, its timers and streams, and the application of commands, one task at a time
+ * @param io runs file operations, which may block, one at a time
  * @param time the only clock
  * @param random the only source of randomness; used on the loop only
  * @param observer sees every step
@@ -48,7 +48,7 @@ public record NodeParts(
         return new IoLane(io).call(work);
     }
 
-    /** Like {@link #onIo}, for work without a result. */
+    /** Runs a file operation without a result on the I/O thread, like {@link #onIo}. */
     public Mono<Void> runOnIo(Runnable work) {
         return new IoLane(io).run(work);
     }

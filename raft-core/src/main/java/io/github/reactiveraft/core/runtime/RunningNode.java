@@ -43,7 +43,10 @@ import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** A node as the application sees it. {@link NodeRuntime} and its parts do the work. */
+/**
+ * The implementation of {@link RaftNode} that {@code RaftServer} starts. Applications should use it through that
+ * interface.
+ */
 public final class RunningNode<C, Q, R> implements RaftNode<C, Q, R> {
 
     private final NodeId id;
@@ -90,7 +93,7 @@ public final class RunningNode<C, Q, R> implements RaftNode<C, Q, R> {
         return host.start().thenReturn(this);
     }
 
-    /** What the host of this node needs of it. */
+    /** Returns the internal interface through which a host controls this node. It is not meant for applications. */
     @SuppressWarnings("exports")
     public GroupControl control() {
         return runtime.control();

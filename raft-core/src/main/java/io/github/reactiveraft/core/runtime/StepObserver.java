@@ -8,8 +8,9 @@ import io.github.reactiveraft.core.protocol.RaftView;
 import java.util.List;
 
 /**
- * For the simulator's checks. Called on the loop, in order; must not block. An exception stops the node. The types of
- * {@code core.protocol} are not API; a module needs {@code --add-exports} to use them.
+ * Observes the steps of a node, for the simulator's safety checks. Its methods are called in order on the node's event
+ * loop, and must not block. An exception stops the node. The types of {@code core.protocol} are not API; a module needs
+ * {@code --add-exports} to use them.
  */
 @SuppressWarnings("exports")
 public interface StepObserver {

@@ -1,7 +1,7 @@
 /**
- * The reactive shell of a node: everything that waits, sends and collects. Applications use {@code RunningNode};
- * {@code NodeParts} and {@code StepObserver} are for test kits. The subpackages are internal, one job each, and may
- * change in any release.
+ * The runtime of a node, which connects the protocol to timers, the transport and the storage. Applications use
+ * {@code RunningNode} through the {@code RaftNode} interface; {@code NodeParts} and {@code StepObserver} are for test
+ * kits. The subpackages are internal, and may change in any release.
  */
 @NullMarked
 package io.github.reactiveraft.core.runtime;

@@ -6,19 +6,19 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
 
-/** Tells whose a bearer token is. */
+/** Checks the bearer token of a client, and identifies the client. See {@link RSocketRaftTransport#tokens}. */
 @FunctionalInterface
 public interface Authenticator {
 
     /**
-     * The name of the client; empty if the token is not valid. Called when a client connects, and at every
-     * {@linkplain Tls#checkEvery check} of its connection. It must be thread-safe and must not block. If it throws, the
-     * token is refused.
+     * Returns the name of the client that this token belongs to, or empty if the token is not valid. Called when a
+     * client connects, and at every {@linkplain Tls#checkEvery check} of its connection. It must be thread-safe and
+     * must not block. If it throws, the token is refused.
      */
     Optional<String> authenticate(String token);
 
     /**
-     * A fixed token for each name, compared in constant time.
+     * Returns an authenticator with one fixed token for each client name. It compares tokens in constant time.
      *
      * @throws IllegalArgumentException if a token has fewer than 16 characters, or two names share one
      */

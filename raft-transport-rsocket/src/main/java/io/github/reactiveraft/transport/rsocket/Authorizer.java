@@ -11,7 +11,10 @@ import org.jspecify.annotations.Nullable;
 @FunctionalInterface
 public interface Authorizer {
 
-    /** None includes another. Every authenticated client may learn who leads and where the members are. */
+    /**
+     * The permissions that a client can have. None implies another: for example, {@code WRITE} does not include
+     * {@code READ}. Every authenticated client may learn who leads and where the members are.
+     */
     enum Access {
         /** Queries, watches, and questions about the members and their health. */
         READ,
@@ -22,15 +25,15 @@ public interface Authorizer {
     }
 
     /**
-     * Called for each request, each item of a batch and each change of a watch. It must be thread-safe and must not
-     * block. If it throws, the request is denied.
+     * Returns whether the caller has this permission. It is called for each request, each item of a batch and each
+     * change of a watch. It must be thread-safe and must not block. If it throws, the request is denied.
      */
     boolean allows(Caller caller, Access access);
 
     /**
-     * Why a request is denied, as a sentence for the client; empty if it is allowed. This is what the transport calls,
-     * under the rules of {@link #allows}. By default it asks that method: override it to decide by what a request
-     * touches.
+     * Returns why a request is denied, as a sentence for the client, or empty if it is allowed. The transport calls
+     * this method, which by default delegates to {@link #allows}. Override it to decide by the contents of a request.
+     * Like {@code allows}, it must be thread-safe and must not block, and an exception denies the request.
      */
     default Optional<String> refusal(Caller caller, Request request) {
         return allows(caller, request.access())
@@ -40,16 +43,16 @@ public interface Authorizer {
     }
 
     /**
-     * On a host: whether the caller must not learn anything of a group or shard, such as its leader or whether it
-     * exists. All its requests for that name are then denied. By default, no group is hidden.
+     * Returns whether a host hides a group or shard from the caller. The caller then learns nothing about it, not even
+     * its leader or whether it exists, and all its requests for that name are denied. By default, no group is hidden.
      */
     default boolean hides(Caller caller, String group) {
         return false;
     }
 
     /**
-     * What a client asks for. Its contents are not checked yet, so they may be malformed. The factories are public for
-     * tests.
+     * A client's request that is to be authorized. Its contents are not checked yet, so they may be malformed. The
+     * factories are public for tests.
      */
     final class Request {
 
@@ -76,27 +79,29 @@ public interface Authorizer {
             this.isWatchOfAll = isWatchOfAll;
         }
 
-        /** One that does not reach the state machine, such as for a session, the members or a backup. */
+        /**
+         * Creates a request that does not reach the state machine, such as one for a session, the members or a backup.
+         */
         public static Request of(Access access) {
             return new Request(access, null, null, false);
         }
 
-        /** A command, as the state machine's codec has encoded it. */
+        /** Creates a request for a command, as the state machine's codec has encoded it. */
         public static Request ofCommand(ByteBuffer command) {
             return new Request(Access.WRITE, command, null, false);
         }
 
-        /** A query, as the state machine's codec has encoded it. */
+        /** Creates a request for a query, as the state machine's codec has encoded it. */
         public static Request ofQuery(ByteBuffer query) {
             return new Request(Access.READ, query, null, false);
         }
 
-        /** A watch of one topic. */
+        /** Creates a request to watch one topic. */
         public static Request ofTopic(String topic) {
             return new Request(Access.READ, null, topic, false);
         }
 
-        /** A watch of all changes. */
+        /** Creates a request to watch all changes. */
         public static Request ofAllChanges() {
             return new Request(Access.READ, null, null, true);
         }
@@ -107,14 +112,15 @@ public interface Authorizer {
         }
 
         /**
-         * The group that it is for; empty unless this member is a host. The calls of {@code HostAdmin} name the group
-         * {@code _hosts}. They need {@link Access#READ}, and those that change anything also {@link Access#ADMIN}.
+         * The group that this request is for; empty unless this member is a host. The calls of {@code HostAdmin} name
+         * the group {@code _hosts}. They need {@link Access#READ}, and those that change anything also
+         * {@link Access#ADMIN}.
          */
         public Optional<String> group() {
             return Optional.ofNullable(group);
         }
 
-        /** What it takes if its contents do not matter. */
+        /** The permission that this request needs, regardless of its contents. */
         public Access access() {
             return access;
         }

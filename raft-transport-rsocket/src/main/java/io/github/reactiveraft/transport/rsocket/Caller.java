@@ -11,21 +11,22 @@ public final class Caller {
     private final String name;
     private final @Nullable X509Certificate certificate;
 
-    /** Public for tests of an {@link Authorizer}. */
+    /** Creates a caller. This constructor is public so that you can test an {@link Authorizer}. */
     public Caller(String name, @Nullable X509Certificate certificate) {
         this.name = Objects.requireNonNull(name, "name");
         this.certificate = certificate;
     }
 
     /**
-     * The name that the {@link Authenticator} has for its token. Without a token, the common name of its certificate,
-     * or the whole subject unless that has exactly one.
+     * The name of the client. If it presented a token, this is the name that the {@link Authenticator} returned.
+     * Otherwise it is the common name (CN) of its certificate, or the whole subject if that has no common name or
+     * several.
      */
     public String name() {
         return name;
     }
 
-    /** Its verified certificate, if it has shown one. */
+    /** The client's verified certificate; empty if it presented none. */
     public Optional<X509Certificate> certificate() {
         return Optional.ofNullable(certificate);
     }

@@ -36,8 +36,8 @@ import reactor.core.scheduler.Schedulers;
 import reactor.netty.tcp.TcpClient;
 
 /**
- * Configures a client of a cluster in another process, and connects it. Immutable: every method returns a new
- * configuration. Nothing happens until {@link #connect} is subscribed to, and each subscription creates a client.
+ * Configures a remote client of a cluster, and connects it. Immutable: every method returns a new configuration.
+ * Nothing happens until {@link #connect} is subscribed to, and each subscription creates a client.
  *
  * <pre>{@code
  * RSocketRaftClient.of(new CounterStateMachine(), "counter")
@@ -45,10 +45,11 @@ import reactor.netty.tcp.TcpClient;
  *         .connect()
  * }</pre>
  *
- * <p>The client finds the leader, and follows it when it changes. It learns of new members, so seeds may go. It has a
- * session, so each command is executed once. Calls that were definitely not done, because there is no leader or a queue
- * is full, are retried until their timeout ends: after 10 ms at first, after up to a second later, and at once when
- * there is another leader. Any RSocket client can do the same, see {@code docs/reference/protocol.md}.
+ * <p>The client finds the leader, and follows it when it changes. It learns of new members, so it keeps working when
+ * the members given as seeds are removed. It has a session, so each command is executed once. Calls that were
+ * definitely not executed, because there is no leader or a queue is full, are retried until their timeout ends: after
+ * 10 ms at first, after up to a second later, and at once when there is another leader. Any RSocket client can do the
+ * same, see {@code docs/reference/protocol.md}.
  *
  * @param <C> commands
  * @param <Q> queries
@@ -70,9 +71,10 @@ public final class RSocketRaftClient<C, Q, R> {
     }
 
     /**
-     * Starts a configuration.
+     * Begins the configuration of a client.
      *
-     * @param codecs of the cluster's state machine, or such a state machine itself; called on any thread
+     * @param codecs the codecs of the cluster's state machine, or an instance of that state machine. They may be called
+     *     on any thread
      * @param cluster the cluster's name; members of another cluster refuse the client
      * @throws IllegalArgumentException if the name is not valid
      */
@@ -82,7 +84,7 @@ public final class RSocketRaftClient<C, Q, R> {
         return new RSocketRaftClient<>(codecs, settings, null, null);
     }
 
-    /** Starts a configuration for {@link #connectToHosts}. */
+    /** Begins the configuration of a client for a cluster of hosts. Finish it with {@link #connectToHosts}. */
     public static RSocketRaftClient<?, ?, ?> ofHosts(String cluster) {
         return of(new CatalogCodecs(), cluster).group(HostAdmin.CATALOG_GROUP);
     }
@@ -94,8 +96,8 @@ public final class RSocketRaftClient<C, Q, R> {
     }
 
     /**
-     * Sets the addresses of members to connect to at first: best all members, at the addresses that they use for each
-     * other. With two or more, the client learns of a new leader even if the former one's host is unreachable.
+     * Sets the addresses of members to connect to initially. Ideally, list all members, at the addresses that they use
+     * for each other. With two or more, the client learns of a new leader even if the former one's host is unreachable.
      * Required.
      *
      * @param addresses {@code host:port}, an IPv6 address in brackets
@@ -116,8 +118,8 @@ public final class RSocketRaftClient<C, Q, R> {
     }
 
     /**
-     * Connects by TLS, and only to members of this cluster. Calls that are refused fail with
-     * {@link RaftException.Denied}.
+     * Uses TLS, and connects only to servers whose certificates identify them as members of this cluster. Calls that
+     * are refused fail with {@link RaftException.Denied}.
      */
     public RSocketRaftClient<C, Q, R> tls(Tls files) {
         return new RSocketRaftClient<>(codecs, settings, Objects.requireNonNull(files, "files"), token);
@@ -130,7 +132,8 @@ public final class RSocketRaftClient<C, Q, R> {
     }
 
     /**
-     * Likewise, for tokens that change. The supplier is asked for each connection, on any thread, and must not block.
+     * Authenticates with a bearer token that can change over time; needs {@link #tls}. The supplier is called for each
+     * connection, on any thread, and must not block.
      */
     public RSocketRaftClient<C, Q, R> token(Supplier<String> bearer) {
         return new RSocketRaftClient<>(codecs, settings, tls, Objects.requireNonNull(bearer, "bearer"));
@@ -142,14 +145,19 @@ public final class RSocketRaftClient<C, Q, R> {
     }
 
     /**
-     * How long a command or read is retried, or asked for again if its outcome was not seen, in total: 0 to 1 h,
-     * default 10 s. An answer that is already on its way is awaited however long it takes.
+     * Sets the total time for which the client retries a command or read that failed or whose outcome is unknown: 0 to
+     * 1 h, default 10 s. This limits only the retries: the client waits for the answer to an attempt in progress
+     * however long that takes.
      */
     public RSocketRaftClient<C, Q, R> timeout(Duration time) {
         return with(settings.with(settings.bounds().withPatience(time)));
     }
 
-    /** @deprecated Use {@link #timeout}. */
+    /**
+     * Sets how long the client retries a command or read.
+     *
+     * @deprecated Use {@link #timeout}.
+     */
     @Deprecated(since = "0.3")
     @SuppressWarnings("InlineMeSuggester")
     public RSocketRaftClient<C, Q, R> patience(Duration time) {
@@ -157,35 +165,38 @@ public final class RSocketRaftClient<C, Q, R> {
     }
 
     /**
-     * Limits the commands and reads that may wait, and their bytes. Further ones fail at once with
-     * {@link RaftException.Overloaded}.
+     * Limits the number and the total size of the commands and reads that are waiting for a result. Further ones fail
+     * at once with {@link RaftException.Overloaded}.
      */
     public RSocketRaftClient<C, Q, R> pending(int count, long bytes) {
         return with(settings.with(settings.bounds().withPending(count, bytes)));
     }
 
     /**
-     * The longest command or query: 1 byte to 16 MiB, default 16 MiB. Members refuse what exceeds the cluster's own
-     * limit.
+     * Sets the maximum size of an encoded command or query: 1 byte to 16 MiB, default 16 MiB. Members refuse what
+     * exceeds the cluster's own limit.
      */
     public RSocketRaftClient<C, Q, R> entryBytes(int bytes) {
         return with(settings.with(settings.bounds().withEntryBytes(bytes)));
     }
 
     /**
-     * Lets all voting members answer linearizable reads, not only the leader; also learners that are seeds. Each one
-     * asks the leader for an index, and answers from its own state once that has reached it: so members share the work,
-     * but a read takes one more round trip. A member that fails gets no reads for a second; the leader answers them
-     * instead.
+     * Spreads linearizable reads over all voters, and over learners that are {@link #seeds}, instead of sending them
+     * all to the leader. A member asks the leader for its commit index, and answers from its own state once it has
+     * applied that index. The members thus share the work, but a read takes one more round trip. A member that fails
+     * gets no reads for a second; the leader answers them instead.
      */
     public RSocketRaftClient<C, Q, R> readsFromFollowers() {
         return with(settings.withReadsFromFollowers());
     }
 
     /**
-     * Creates the client at once, which then looks for the cluster until there is one. Close it after use. A subscriber
-     * on a thread that must not block gets it on another thread. With {@link #tls}, it reads the files first and emits
-     * on an event loop, or fails with {@link RaftException.Fatal}.
+     * Creates the client, without waiting for a connection. The client keeps looking for the cluster in the background.
+     * Close it after use.
+     *
+     * <p>If you subscribe on a thread that must not block, the client is created and emitted on another thread. With
+     * {@link #tls}, the keys and certificates are read first, and the client is emitted on an event loop; if they
+     * cannot be used, the Mono fails with {@link RaftException.Fatal}.
      */
     public Mono<RaftClient<C, Q, R>> connect() {
         return connect(
@@ -194,9 +205,9 @@ public final class RSocketRaftClient<C, Q, R> {
     }
 
     /**
-     * Like {@link #connect}, for a client of all groups of a cluster of hosts. The timeout and the limits apply to each
-     * group's client. Once the calls of all groups take an eighth of the heap, each group may fill only an equal share
-     * of that. The codecs and the group of this configuration are not used.
+     * Creates a client for all groups of a cluster of hosts, in the same way as {@link #connect}. The timeout and the
+     * limits apply to each group's client. Once the pending calls of all groups take an eighth of the heap, each group
+     * may fill only an equal share of that. The codecs and the group of this configuration are not used.
      */
     public Mono<HostClient> connectToHosts() {
         if (settings.clusterId() != null) {

@@ -39,7 +39,7 @@ import reactor.netty.tcp.TcpClient;
 import reactor.netty.tcp.TcpServer;
 
 /**
- * RSocket over TCP between the members of a cluster.
+ * The transport that connects the members of a cluster, and serves remote clients, with RSocket over TCP.
  *
  * <pre>{@code
  * RSocketRaftTransport.listening("10.0.0.1:7001").peer("n2", "10.0.0.2:7001").peer("n3", "10.0.0.3:7001")
@@ -48,11 +48,11 @@ import reactor.netty.tcp.TcpServer;
  * <p>Each method that sets something returns a new transport and leaves this one unchanged. Nothing is opened before
  * {@link #start} is subscribed to. Each peer has one connection, opened by the first call and shared by all. After a
  * failure there is a pause, in which calls to the peer fail at once. Requests larger than the limits of the
- * {@link LocalNode} fail before memory is allocated for them. Connections that send more than any member may are
- * closed.
+ * {@link LocalNode} fail before memory is allocated for them. A connection is closed if it sends more than any member
+ * is allowed to.
  *
- * <p>RSocket accepts any number of requests, whether or not the peer keeps up: the caller must limit those in flight. A
- * hostile network needs {@link #tls}. Without it, anybody who reaches the port can pretend to be a member.
+ * <p>RSocket accepts any number of requests, whether or not the peer keeps up: the caller must limit those in flight.
+ * On an untrusted network, use {@link #tls}. Without it, anybody who reaches the port can pretend to be a member.
  */
 public final class RSocketRaftTransport implements HostTransport {
 
@@ -107,23 +107,32 @@ public final class RSocketRaftTransport implements HostTransport {
                 .withTls(Objects.requireNonNull(files, "files").source()));
     }
 
-    /** Also lets in clients that have a token instead of a certificate; needs {@link #tls}. */
+    /** Also accepts clients that present a token instead of a certificate; needs {@link #tls}. */
     public RSocketRaftTransport tokens(Authenticator authenticator) {
         return with(settings.security().withTokens(Objects.requireNonNull(authenticator, "authenticator")));
     }
 
-    /** Decides what clients may do; needs {@link #tls}. By default, all may read and write, and none may administer. */
+    /**
+     * Sets the authorizer that decides what clients may do; needs {@link #tls}. By default, every authenticated client
+     * may read and write, and none has {@link Authorizer.Access#ADMIN}.
+     */
     public RSocketRaftTransport authorizer(Authorizer authorizer) {
         return with(settings.security().withAuthorizer(Objects.requireNonNull(authorizer, "authorizer")));
     }
 
-    /** The first step of a running cluster to {@link #tls}: as {@link #unsafeAcceptPlain}, and still connects plain. */
+    /**
+     * Keeps opening and accepting plaintext connections although {@link #tls} is set. This is the first step in
+     * migrating a running cluster to TLS; {@link #unsafeAcceptPlain} is the second. Anybody who connects in plaintext
+     * has all permissions, and can pose as a member.
+     */
     public RSocketRaftTransport unsafeConnectPlain() {
         return with(settings.security().connectingPlain());
     }
 
     /**
-     * The second step to {@link #tls}: still accepts plain connections. They may do everything, also pose as members.
+     * Keeps accepting plaintext connections although {@link #tls} is set. This is the second step in migrating a
+     * running cluster to TLS, after {@link #unsafeConnectPlain}. Anybody who connects in plaintext has all permissions,
+     * and can pose as a member.
      */
     public RSocketRaftTransport unsafeAcceptPlain() {
         return with(settings.security().acceptingPlain());
@@ -134,8 +143,8 @@ public final class RSocketRaftTransport implements HostTransport {
     }
 
     /**
-     * Refusals and the certificate's expiry. Ask the transport that the node is started with, before or after the
-     * start.
+     * Returns a live view of the security status, such as the number of refusals and the certificate's expiry. Call it
+     * on the same transport instance that you pass to the node, before or after the start.
      */
     public SecurityStatus security() {
         return new SecurityStatus(() ->
@@ -168,17 +177,20 @@ public final class RSocketRaftTransport implements HostTransport {
     }
 
     /**
-     * The pauses after a peer could not be reached. They start at the first value, 1 ms or more, default 50 ms, and
-     * double up to the longest, at most 60 s, default 1 s. Raise them where connection attempts are costly.
+     * Sets the backoff between attempts to connect to an unreachable peer. The pause doubles after each failure. Raise
+     * the values where connection attempts are costly.
+     *
+     * @param first the first pause: at least 1 ms, default 50 ms
+     * @param longest the longest pause: at most 60 s, default 1 s
      */
     public RSocketRaftTransport reconnectBackoff(Duration first, Duration longest) {
         return new RSocketRaftTransport(settings.withBackoff(new ReconnectBackoff(first, longest)));
     }
 
     /**
-     * The number of connections that are accepted, 1 or more. Default: half of the file descriptors that the process
-     * may still open when it starts, because the log and other members need some, too. One more connection takes the
-     * place of the client that has been idle for longest; members are never disconnected for that.
+     * Sets the maximum number of incoming connections, at least 1. Default: half of the file descriptors that the
+     * process may still open when it starts, because the log and other members need some, too. At the limit, a new
+     * connection replaces that of the client that has been idle for longest; members are never disconnected for that.
      */
     public RSocketRaftTransport connections(int most) {
         return new RSocketRaftTransport(settings.with(settings.serverLimits().withConnections(most)));
@@ -194,8 +206,9 @@ public final class RSocketRaftTransport implements HostTransport {
     }
 
     /**
-     * The event loop thread; null if there are several {@link #workers}. A transport that was stopped before it ever
-     * listened can be started after this.
+     * Returns the scheduler of this transport's event loop, on which the node can run too, or null if there are several
+     * {@link #workers}. If the transport was stopped before it ever listened, this call makes it possible to start it
+     * again.
      *
      * @throws IllegalStateException if this transport is starting, or has listened before
      */
@@ -314,7 +327,8 @@ public final class RSocketRaftTransport implements HostTransport {
     }
 
     /**
-     * The address it listens on; if that stands for all of a machine, the one that {@link #peers} has for this node.
+     * Returns the address at which others can reach this node. That is the listen address, unless it is a wildcard such
+     * as {@code 0.0.0.0}; then it is the address given for this node in {@link #peers}.
      */
     @Override
     public String advertisedAddress() {

@@ -46,7 +46,8 @@ public final class RaftFrames {
         record Request(Sender from, RaftRequest request) implements Received {}
 
         /**
-         * Anything else. The node answers with a refusal, and its handler never sees the frame.
+         * A frame that is not a valid request for this node. The node answers with a refusal, and its handler never
+         * sees the frame.
          *
          * @param refused the answer
          * @param from the sender; null if the frame could not be read that far

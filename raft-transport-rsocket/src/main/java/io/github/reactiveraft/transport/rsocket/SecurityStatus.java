@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * A live view of a transport's security, for meters and health checks. All is empty or 0 before the start, and without
- * {@link Tls}. For any thread; never blocks.
+ * A live view of a transport's security, for meters and health checks. All values are empty or 0 before the start, and
+ * without {@link Tls}. It is thread-safe, and never blocks.
  */
 public final class SecurityStatus {
 
@@ -36,12 +36,18 @@ public final class SecurityStatus {
         return material().map(KeyMaterial::authorities).orElse(List.of());
     }
 
-    /** Why the files cannot be used as they are now, so that their former contents still are. */
+    /**
+     * Returns why the current key and certificate files could not be reloaded, or empty if there is no such problem.
+     * After a failed reload, the previous keys and certificates stay in use.
+     */
     public Optional<String> reloadFailure() {
         return gatekeeper.get().flatMap(one -> one.watch().failure());
     }
 
-    /** The open connections that only {@link RSocketRaftTransport#unsafeAcceptPlain} has let in. */
+    /**
+     * The number of open plaintext connections, which were accepted only because of
+     * {@link RSocketRaftTransport#unsafeAcceptPlain}.
+     */
     public int plainConnections() {
         return gatekeeper.get().map(ConnectionAuthorizer::plainConnections).orElse(0);
     }

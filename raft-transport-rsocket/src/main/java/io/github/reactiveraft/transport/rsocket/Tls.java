@@ -12,18 +12,19 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Where a member or a client has its certificate, its key and the CAs that it trusts. Immutable. The files are read at
- * the start, and again while it runs: replace them to rotate. See {@code docs/operate/security.md}.
+ * The TLS configuration of a member or a client: where to find its certificate, its key and the CAs that it trusts.
+ * Immutable. The files are read at the start, and again periodically, so you can rotate certificates by replacing the
+ * files. See {@code docs/operate/security.md}.
  *
  * <p>A member's certificate has the subject alternative name {@code URI:urn:raft:CLUSTER:NODE}. That is checked instead
- * of host names, so a member can move.
+ * of host names, so a member can change its address.
  */
 public final class Tls {
 
     private final KeySource source;
 
     /**
-     * What a member or a client needs for TLS, at one moment.
+     * The key and certificates of a member or a client, as provided to {@link Tls#supplied}.
      *
      * @param own its key with its certificate, then any intermediate ones; empty for a client with a token only
      * @param authorities the certificates of one or more CAs
@@ -41,10 +42,11 @@ public final class Tls {
     }
 
     /**
-     * From PEM files, in UTF-8 or UTF-16.
+     * Uses the key and the certificates in PEM files, in UTF-8 or UTF-16.
      *
-     * @param certificate the own certificate and any intermediate ones, in any order
-     * @param key its key: EC, RSA or EdDSA, as PKCS #8, PKCS #1 or SEC 1 without a password. It may be the same file
+     * @param certificate the certificate of this member or client, and any intermediate ones, in any order
+     * @param key the private key: EC, RSA or EdDSA, as PKCS #8, PKCS #1 or SEC 1 without a password. It may be the same
+     *     file as the certificate
      * @param authorities the certificates of one or more CAs
      */
     public static Tls pem(Path certificate, Path key, Path authorities) {
@@ -52,26 +54,28 @@ public final class Tls {
     }
 
     /**
-     * From PKCS #12 or JKS files.
+     * Uses the key and the certificates in PKCS #12 or JKS files.
      *
-     * @param keyStore has exactly one key, with the password of the store
+     * @param keyStore must contain exactly one key, whose password is the same as that of the store
      * @param trustStore has the CAs, as trusted certificates
      */
     public static Tls keyStores(Path keyStore, char[] keyPassword, Path trustStore, char[] trustPassword) {
         return new Tls(KeySource.keyStores(keyStore, keyPassword, trustStore, trustPassword));
     }
 
-    /** For a client with a token and no certificate: only the CAs, from a PEM file. */
+    /**
+     * Trusts the CAs in a PEM file, and presents no certificate. Use it for a client that authenticates with a token.
+     */
     public static Tls trusting(Path authorities) {
         return new Tls(KeySource.trusting(authorities));
     }
 
     /**
-     * From a source other than files, such as a store of secrets.
+     * Takes the key and the certificates from a source other than files, such as a secret store.
      *
-     * @param name of the source, for messages
-     * @param keys asked whenever files would be read, on a thread that may block. If it throws, the start fails; later,
-     *     the former keys stay in use
+     * @param name the name of the source, for log and error messages
+     * @param keys is called at the start and at every {@link #checkEvery check}, on a thread that may block. If it
+     *     throws at the start, the start fails. If it throws later, the previous keys stay in use
      */
     public static Tls supplied(String name, Supplier<Keys> keys) {
         Objects.requireNonNull(keys, "keys");
@@ -82,8 +86,8 @@ public final class Tls {
     }
 
     /**
-     * How often the files are read and open connections are checked: 10 ms to 1 h, default 2 s. Changed files are used
-     * when two readings in a row agree.
+     * Sets how often the files are read and open connections are checked: 10 ms to 1 h, default 2 s. Changed files are
+     * used when two consecutive reads find the same contents.
      */
     public Tls checkEvery(Duration time) {
         if (time.compareTo(Duration.ofMillis(10)) < 0 || time.compareTo(Duration.ofHours(1)) > 0) {
