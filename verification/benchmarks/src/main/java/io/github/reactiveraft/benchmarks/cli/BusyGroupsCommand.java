@@ -32,6 +32,7 @@ import picocli.CommandLine.Option;
 final class BusyGroupsCommand extends HostScenario {
 
     private static final LoadSpec QUIET = LoadSpec.writes(PAYLOAD, 64).withRate(200);
+    private static final Duration COUNTING_TIME = Duration.ofSeconds(3);
 
     @Option(names = "--system", split = ",", description = "Which, one after the other.")
     private List<String> systems = HOSTS;
@@ -39,17 +40,17 @@ final class BusyGroupsCommand extends HostScenario {
     @Option(names = "--groups", split = ",", description = "The numbers of busy groups.")
     private List<Integer> steps = List.of(1, 4, 16, 64, 256);
 
-    @Option(names = "--concurrency", description = "Commands in flight, in all groups together.")
-    private int concurrency = 256;
+    @Option(names = "--concurrency", split = ",", description = "Commands in flight, in all groups together.")
+    private List<Integer> concurrencies = List.of(256);
 
     @Option(names = "--flood", description = "Commands in flight in the flooding group of ours; 0 for none.")
     private int flood = FULL_LOAD;
 
-    @Option(names = "--plot", description = "An SVG file that gets the throughputs.")
+    @Option(names = "--plot", description = "An SVG file that gets the throughputs at the first concurrency.")
     private Path plot = Path.of("verification/benchmarks/target/busy-groups.svg");
 
     @Option(names = "--seconds", description = "How long each point is measured.")
-    private int seconds = 8;
+    private int seconds = 10;
 
     @Option(names = "--repeat", description = "How often each point is measured.")
     private int sampleCount = 3;
@@ -66,7 +67,7 @@ final class BusyGroupsCommand extends HostScenario {
                 flood == 0 || Collections.max(steps) > Groups.HOST_COUNT,
                 "The flood needs a host that leads two groups: end --groups with 4 or more, or pass --flood 0");
         Files.createDirectories(Objects.requireNonNull(plot.toAbsolutePath().getParent()));
-        onHosts(systems, concurrency, this::measure);
+        onHosts(systems, Collections.max(concurrencies), this::measure);
         if (!points.isEmpty()) {
             Files.writeString(plot, points.svg());
             note("Written: " + plot);
@@ -74,25 +75,31 @@ final class BusyGroupsCommand extends HostScenario {
     }
 
     private void measure(String system, Groups hosted) {
-        Cluster cluster = hosted.cluster();
-        LoadSpec load = LoadSpec.writes(PAYLOAD, concurrency);
         for (int groups : steps) {
-            cluster.client().select(hosted.growTo(groups));
+            hosted.cluster().client().select(hosted.growTo(groups));
             hosted.balance();
-            // More groups mean smaller batches, whose code is not compiled yet.
-            warmUp.run(system, time -> cluster.load(load.lasting(time)), cluster::compilerTime, this::note);
-            List<Measurement> samples = samples(cluster, cluster.client(), load);
-            Result throughput = medians(samples);
-            samples.sort(Comparator.comparingLong(sample -> sample.calls().doneCount()));
-            print(Result.of("system", system)
-                    .with("groups", groups)
-                    .with(throughput)
-                    .with(counts(cluster, load.lasting(Duration.ofSeconds(seconds))))
-                    .with(samples.get(samples.size() / 2).perCall()));
-            points.put(system, groups, Math.round(throughput.number("perSecond")));
+            concurrencies.forEach(inFlight -> measure(system, hosted.cluster(), groups, inFlight));
         }
         if (flood > 0 && Systems.isOwn(system)) {
             print(isolation(hosted));
+        }
+    }
+
+    private void measure(String system, Cluster cluster, int groups, int inFlight) {
+        LoadSpec load = LoadSpec.writes(PAYLOAD, inFlight);
+        // Each point has batches of another size, whose code is not compiled yet.
+        warmUp.run(system, time -> cluster.load(load.lasting(time)), cluster::compilerTime, this::note);
+        List<Measurement> samples = samples(cluster, cluster.client(), load);
+        Result throughput = medians(samples);
+        samples.sort(Comparator.comparingLong(sample -> sample.calls().doneCount()));
+        print(Result.of("system", system)
+                .with("groups", groups)
+                .with("inFlight", inFlight)
+                .with(throughput)
+                .with(counts(cluster, load.lasting(COUNTING_TIME)))
+                .with(samples.get(samples.size() / 2).perCall()));
+        if (inFlight == concurrencies.get(0)) {
+            points.put(system, groups, Math.round(throughput.number("perSecond")));
         }
     }
 
@@ -149,6 +156,11 @@ final class BusyGroupsCommand extends HostScenario {
     private static Result medians(List<Measurement> samples) {
         List<Calls> calls = samples.stream().map(Measurement::calls).toList();
         return Result.of("perSecond", Statistics.median(calls, Calls::perSecond))
+                .with(
+                        "disturbedCount",
+                        samples.stream()
+                                .filter(sample -> sample.costs().isDisturbed())
+                                .count())
                 .with("p99Millis", Statistics.median(calls, each -> each.millis("p99")))
                 .with(
                         "failedCount",

@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
 abstract class Comparison extends Scenario {
 
     @Option(names = "--seconds", description = "How long each point is measured.")
-    private int seconds = 8;
+    private int seconds = 10;
 
     @Option(names = "--repeat", description = "How often each point is measured.")
     private int roundCount = 3;

@@ -17,7 +17,9 @@ abstract class HostScenario extends Scenario {
     private int settleSeconds = 5;
 
     final void requireHosts(List<String> systems, List<Integer> groups) {
-        require(HOSTS.containsAll(systems), "--system takes any of " + HOSTS);
+        require(
+                systems.stream().allMatch(name -> HOSTS.contains(name) || name.startsWith(Systems.RELEASE)),
+                "--system takes any of " + HOSTS + ", or release-NAME");
         require(memberCount == Groups.HOST_COUNT, "--members takes only 3 here");
         require(groups.equals(List.copyOf(new TreeSet<>(groups))), "--groups must be ascending, but is " + groups);
     }

@@ -60,7 +60,7 @@ public final class Systems {
     /** The jar of a known system, which may not exist. That of an earlier release has its own probe. */
     public static Path jar(String system) {
         if (system.startsWith(RELEASE)) {
-            return here().resolveSibling(system + ".jar");
+            return here().resolveSibling(system.replace(GROUPS, "") + ".jar");
         }
         String name = Objects.requireNonNull(CLASSES.get(system)).replaceFirst("\\..*", "");
         return isOwn(system) ? here() : inModule("rivals/" + name + "/target/rival-" + name + ".jar");
@@ -88,7 +88,10 @@ public final class Systems {
 
     /** The name by which its probe finds a system. */
     static String nameForProbe(String system) {
-        return system.startsWith(RELEASE) ? "ours" : "io.github.reactiveraft.benchmarks." + CLASSES.get(system);
+        if (system.matches(RELEASE + "0\\.[123]")) {
+            return "ours";
+        }
+        return "io.github.reactiveraft.benchmarks." + CLASSES.get(system.replaceFirst(RELEASE + "[\\w.]+", "ours"));
     }
 
     /** This code is in the target directory of its module. */
