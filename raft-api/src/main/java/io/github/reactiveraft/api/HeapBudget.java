@@ -58,4 +58,7 @@ public interface HeapBudget {
     default boolean tryHold(long batchBytes) {
         return true;
     }
+
+    /** Tells whether the state has filled a quota of its own, so that the node's health gives that as its reason. */
+    default void quotaFull(boolean isFull) {}
 }

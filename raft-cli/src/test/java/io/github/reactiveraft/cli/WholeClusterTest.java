@@ -7,6 +7,9 @@ import io.github.reactiveraft.api.host.Placement;
 import io.github.reactiveraft.api.host.internal.CatalogCodecs;
 import io.github.reactiveraft.api.session.MemberReport;
 import io.github.reactiveraft.recipes.RecipeMachine;
+import io.github.reactiveraft.tables.Command;
+import io.github.reactiveraft.tables.Service;
+import io.github.reactiveraft.tables.Table;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +20,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import picocli.CommandLine;
+import reactor.core.publisher.Flux;
+import reactor.test.StepVerifier;
 
 /** No command takes one group for the whole cluster. */
 @Tag("slow")
@@ -202,5 +207,32 @@ class WholeClusterTest extends HostFixture {
             raft("backup DIR/rescue" + seed + " --group a --unsafe-local --timeout 20s --seeds " + address(seed))
                     .done();
         }
+    }
+
+    record Fill(int key, int length) implements Command<Void> {}
+
+    @Test
+    void probeNamesAFullQuotaAndStaysReady() {
+        Table<Integer, String> rows = Table.of("rows", Integer.class, String.class);
+        Service small = Service.named("small")
+                .table(rows)
+                .quota(1 << 20)
+                .voidCommand(Fill.class, (fill, tx) -> tx.put(rows, fill.key(), "x".repeat(fill.length())))
+                .build();
+        moreKinds = server -> server.kind("small", small::machineFor);
+        electionTimeout = ABOVE_ANY_PAUSE;
+        bootstrap(1);
+        raft("groups create small --kind small --replicas 1").done();
+        var client = small.client(first());
+
+        StepVerifier.create(Flux.range(0, 300).concatMap(key -> client.submit(new Fill(key, 5_000))))
+                .expectErrorMatches(full -> String.valueOf(full.getMessage()).contains("quota"))
+                .verify(LIMIT);
+
+        raft("diagnose").failed(1);
+        assertThat(List.of(
+                        first().health(),
+                        first().replica("small").orElseThrow().node().health()))
+                .allMatch(health -> health.isReady() && health.reason().contains("has filled its quota"));
     }
 }

@@ -132,7 +132,7 @@ final class Findings {
                                     ? ". 'raft service" + option + "' shows what takes it"
                                     : " of each member"),
                     true,
-                    percent >= 99));
+                    MemberReport.isQuotaFull(group.figures().getOrDefault("used", 0L), quota)));
         }
         if (group.runsService() && group.figures().getOrDefault("failed", 0L) > 0) {
             add.accept(" has failed work: see 'raft failed" + option + "'", true);

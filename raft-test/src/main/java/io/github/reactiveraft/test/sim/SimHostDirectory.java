@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 
 /**
  * The data directory of a simulated host. The catalog, which is the Raft group that records the cluster's hosts and
- * groups, has its own disk. So do the local copy of the catalog and each group.
+ * groups, has its own disk. So do the local copy of the catalog, the journal and each group.
  */
 public final class SimHostDirectory {
     private final SimHosts cluster;
@@ -84,7 +84,7 @@ public final class SimHostDirectory {
         });
     }
 
-    /** The disks of the catalog, of its copy and of all groups. */
+    /** The disks of the catalog, of its copy, of the journal and of all groups. */
     public List<SimDisk> disks() {
         return Stream.concat(Stream.of(catalog, copy, journal), groups.values().stream())
                 .toList();

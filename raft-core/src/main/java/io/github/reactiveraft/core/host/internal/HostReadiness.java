@@ -118,6 +118,10 @@ final class HostReadiness {
                                 .filter(found -> !found.isHealthy())
                                 .map(found -> "Group " + replica.group().name() + " on " + parts.self() + ": "
                                         + found.sentence()))
+                        .findFirst())
+                .or(() -> replicas.allRouted().stream()
+                        .flatMap(replica ->
+                                replica.heap().quotaProblem(replica.group().name()).stream())
                         .findFirst());
     }
 }

@@ -2,6 +2,7 @@ package io.github.reactiveraft.tables.internal.machine;
 
 import io.github.reactiveraft.api.HeapBudget;
 import io.github.reactiveraft.api.LeaderExecution;
+import io.github.reactiveraft.api.session.MemberReport;
 import io.github.reactiveraft.tables.internal.protocol.JsonMessage;
 import io.github.reactiveraft.tables.internal.protocol.Outcomes;
 import io.github.reactiveraft.tables.internal.schema.Definition;
@@ -65,6 +66,10 @@ final class ServiceExecution implements LeaderExecution {
     void publish(ServiceState present) {
         byteCount = present.heapBytes();
         budget.resize(byteCount);
+        long quota = present.binding().schema().quota();
+        // The first figure is an upper bound, and costs less.
+        budget.quotaFull(MemberReport.isQuotaFull(present.byteCount(), quota)
+                && MemberReport.isQuotaFull(Capacity.usedBytes(present), quota));
         isRolledBack = present.binding().isRolledBack();
         isNew = present.binding().schema().revision() == 0;
         compactionIndex = present.log()

@@ -22,6 +22,7 @@ public final class HeapAccount implements HeapBudget {
     private final ProcessHeap heap;
     private volatile boolean isUsed;
     private volatile boolean isOnDisk;
+    private volatile boolean isQuotaFull;
     private volatile long stateBytes;
     private volatile long snapshotBytes;
     private volatile @Nullable Admission admitted;
@@ -244,5 +245,17 @@ public final class HeapAccount implements HeapBudget {
             keepsForSnapshot(0);
             charge();
         }
+    }
+
+    @Override
+    public void quotaFull(boolean isFull) {
+        isQuotaFull = isFull;
+    }
+
+    /** A full quota does not make a member unready, because reads and removals must still reach it. */
+    public Optional<String> quotaProblem(String group) {
+        return isQuotaFull
+                ? Optional.of("Group " + group + " has filled its quota: remove data, or raise the quota")
+                : Optional.empty();
     }
 }

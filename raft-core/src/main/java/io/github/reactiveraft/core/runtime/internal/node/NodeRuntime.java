@@ -349,8 +349,14 @@ public final class NodeRuntime<C, Q, R> {
     }
 
     public Health health() {
-        return upgrades.conclude(
-                state.conclude(health.conclude(publisher.status(), loop.view(), diagnosis(), log.disk.sinceCheck())));
+        Diagnosis found = diagnosis();
+        Health own = upgrades.conclude(
+                state.conclude(health.conclude(publisher.status(), loop.view(), found, log.disk.sinceCheck())));
+        return group.heap()
+                .quotaProblem(group.settings().group())
+                .filter(full -> own.isReady() && found.isHealthy())
+                .map(full -> new Health(own.readiness(), true, full))
+                .orElse(own);
     }
 
     private boolean isReady() {
