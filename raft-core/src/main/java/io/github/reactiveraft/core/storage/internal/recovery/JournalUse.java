@@ -1,6 +1,5 @@
 package io.github.reactiveraft.core.storage.internal.recovery;
 
-import io.github.reactiveraft.recipes.Lease;
 import io.github.reactiveraft.api.spi.LogWrite;
 import io.github.reactiveraft.core.storage.Disk;
 import io.github.reactiveraft.core.storage.DiskFullException;
