@@ -27,4 +27,12 @@ open module io.github.reactiveraft.core {
             io.github.reactiveraft.test;
     exports io.github.reactiveraft.core.runtime.internal.log to
             io.github.reactiveraft.test;
+    exports io.github.reactiveraft.core.internal.files to
+            io.github.reactiveraft.test;
+    exports io.github.reactiveraft.core.storage.internal.journal to
+            io.github.reactiveraft.test;
+    exports io.github.reactiveraft.core.storage.internal.log to
+            io.github.reactiveraft.test;
+    exports io.github.reactiveraft.core.storage.internal.recovery to
+            io.github.reactiveraft.test;
 }
