@@ -39,23 +39,27 @@ final class EffectRunner implements Effect.Handler {
     EffectRunner(
             GroupContext group,
             RaftLoop loop,
-            LogParts log,
+            LogCache log,
+            LogWriter writer,
+            DiskHealth disk,
             InboundRpcs rpcs,
             RoleFlows roles,
             ClientFrontend<?, ?, ?> frontend,
-            StateParts<?, ?> state) {
+            Applier<?, ?> applier,
+            SnapshotTaker taker,
+            SnapshotFetcher fetcher) {
         this.loop = loop;
-        this.log = log.cache;
-        this.writer = log.writer;
-        this.disk = log.disk;
+        this.log = log;
+        this.writer = writer;
+        this.disk = disk;
         this.rpcs = rpcs;
         this.roles = roles;
         this.proposals = frontend.proposals();
         this.reads = frontend.reads().requests();
         this.waiters = frontend.reads().waiters();
-        this.applier = state.applier;
-        this.taker = state.taker;
-        this.fetcher = log.fetcher;
+        this.applier = applier;
+        this.taker = taker;
+        this.fetcher = fetcher;
         this.observer = group.observer();
     }
 

@@ -11,8 +11,12 @@ import io.github.reactiveraft.api.RaftAdmin;
 import io.github.reactiveraft.api.RaftStatus;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.session.UserCodeGuard;
+import io.github.reactiveraft.core.runtime.internal.admin.OperatorRequests;
 import io.github.reactiveraft.core.runtime.internal.admin.OperatorRequests.Caller;
+import io.github.reactiveraft.core.runtime.internal.diagnosis.NodeDiagnosis;
 import io.github.reactiveraft.core.runtime.internal.loop.StatusPublisher;
+import io.github.reactiveraft.core.runtime.internal.member.MembershipRequests;
+import io.github.reactiveraft.core.runtime.internal.peer.MemberStatusCollector;
 import java.nio.ByteBuffer;
 import java.util.List;
 import reactor.core.publisher.Flux;
@@ -22,17 +26,27 @@ import reactor.core.publisher.Mono;
 final class NodeAdmin implements RaftAdmin {
 
     private final StatusPublisher publisher;
-    private final AdminParts parts;
+    private final MembershipRequests memberships;
+    private final MemberStatusCollector survey;
+    private final NodeDiagnosis diagnosis;
+    private final OperatorRequests operators;
 
-    NodeAdmin(StatusPublisher publisher, AdminParts parts) {
+    NodeAdmin(
+            StatusPublisher publisher,
+            MembershipRequests memberships,
+            MemberStatusCollector survey,
+            NodeDiagnosis diagnosis,
+            OperatorRequests operators) {
         this.publisher = publisher;
-        this.parts = parts;
+        this.memberships = memberships;
+        this.survey = survey;
+        this.diagnosis = diagnosis;
+        this.operators = operators;
     }
 
     @Override
     public Mono<Diagnosis> diagnose() {
-        return UserCodeGuard.around(
-                memberStatuses().onErrorComplete().then(Mono.fromSupplier(parts.diagnosis::diagnose)));
+        return UserCodeGuard.around(memberStatuses().onErrorComplete().then(Mono.fromSupplier(diagnosis::diagnose)));
     }
 
     @Override
@@ -41,62 +55,62 @@ final class NodeAdmin implements RaftAdmin {
             RaftStatus now = publisher.status();
             return now.hasEnded()
                     ? Mono.error(StatusPublisher.ended(now.problem().orElseThrow()))
-                    : parts.survey.ask();
+                    : survey.ask();
         }));
     }
 
     @Override
     public Mono<CommandVersions> commandVersions() {
-        return UserCodeGuard.around(parts.memberships.commandVersions());
+        return UserCodeGuard.around(memberships.commandVersions());
     }
 
     @Override
     public Mono<Members> members() {
-        return UserCodeGuard.around(parts.memberships.current());
+        return UserCodeGuard.around(memberships.current());
     }
 
     @Override
     public Flux<MemberStep> changeMembers(Members wanted) {
-        return UserCodeGuard.around(parts.memberships.change(wanted));
+        return UserCodeGuard.around(memberships.change(wanted));
     }
 
     @Override
     public Flux<PlannedStep> planChange(Members wanted) {
-        return UserCodeGuard.around(parts.memberships.plan(wanted));
+        return UserCodeGuard.around(memberships.plan(wanted));
     }
 
     @Override
     public Mono<NodeId> transferLeadership() {
-        return UserCodeGuard.around(parts.operators.transfer(null, Caller.LOCAL));
+        return UserCodeGuard.around(operators.transfer(null, Caller.LOCAL));
     }
 
     @Override
     public Mono<NodeId> transferLeadership(NodeId voter) {
-        return UserCodeGuard.around(parts.operators.transfer(voter, Caller.LOCAL));
+        return UserCodeGuard.around(operators.transfer(voter, Caller.LOCAL));
     }
 
     @Override
     public Mono<Long> takeSnapshot() {
-        return UserCodeGuard.around(parts.operators.snapshot(null, Caller.LOCAL));
+        return UserCodeGuard.around(operators.snapshot(null, Caller.LOCAL));
     }
 
     @Override
     public Mono<Long> takeSnapshot(NodeId member) {
-        return UserCodeGuard.around(parts.operators.snapshot(member, Caller.LOCAL));
+        return UserCodeGuard.around(operators.snapshot(member, Caller.LOCAL));
     }
 
     @Override
     public Flux<ByteBuffer> takeBackup() {
-        return UserCodeGuard.around(parts.operators.backup(null, Caller.LOCAL).map(Bytes::buffer));
+        return UserCodeGuard.around(operators.backup(null, Caller.LOCAL).map(Bytes::buffer));
     }
 
     @Override
     public Flux<ByteBuffer> takeBackup(NodeId member) {
-        return UserCodeGuard.around(parts.operators.backup(member, Caller.LOCAL).map(Bytes::buffer));
+        return UserCodeGuard.around(operators.backup(member, Caller.LOCAL).map(Bytes::buffer));
     }
 
     @Override
     public Flux<ByteBuffer> unsafeLocalBackup(NodeId member) {
-        return UserCodeGuard.around(parts.operators.localBackup(member).map(Bytes::buffer));
+        return UserCodeGuard.around(operators.localBackup(member).map(Bytes::buffer));
     }
 }

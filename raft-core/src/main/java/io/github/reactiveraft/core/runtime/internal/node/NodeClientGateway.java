@@ -28,16 +28,19 @@ import io.github.reactiveraft.api.spi.BatchOutcome;
 import io.github.reactiveraft.api.spi.ClientGateway;
 import io.github.reactiveraft.api.spi.TopicEvent;
 import io.github.reactiveraft.core.protocol.RaftView;
+import io.github.reactiveraft.core.runtime.internal.admin.OperatorRequests;
 import io.github.reactiveraft.core.runtime.internal.admin.OperatorRequests.Caller;
 import io.github.reactiveraft.core.runtime.internal.client.BatchRoom;
 import io.github.reactiveraft.core.runtime.internal.client.ClientFrontend;
 import io.github.reactiveraft.core.runtime.internal.client.StaleWatchGuard;
 import io.github.reactiveraft.core.runtime.internal.client.WatchRegistry;
+import io.github.reactiveraft.core.runtime.internal.diagnosis.NodeDiagnosis;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.group.HeapAccount;
 import io.github.reactiveraft.core.runtime.internal.loop.StatusPublisher;
 import io.github.reactiveraft.core.runtime.internal.member.MembershipRequests;
 import io.github.reactiveraft.core.runtime.internal.monitor.NodeMeters;
+import io.github.reactiveraft.core.runtime.internal.peer.MemberStatusCollector;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -53,11 +56,14 @@ public final class NodeClientGateway<C, Q, R> implements ClientGateway, MemberRe
     private final StateMachine<C, Q, R> machine;
     private final ClientFrontend<C, Q, R> frontend;
     private final WatchRegistry<R> watches;
-    final StaleWatchGuard staleWatches;
+    private final StaleWatchGuard staleWatches;
     private final StatusPublisher publisher;
     private final PayloadCodec payloads;
     private final MembershipRequests memberships;
-    private final AdminParts admin;
+    private final MemberStatusCollector survey;
+    private final NodeDiagnosis diagnosis;
+    private final Reporter reporter;
+    private final OperatorRequests operators;
     private final OptionalLong groupNumber;
     private final NodeMeters meters;
     private final HeapAccount heap;
@@ -70,7 +76,11 @@ public final class NodeClientGateway<C, Q, R> implements ClientGateway, MemberRe
             StatusPublisher publisher,
             GroupContext group,
             NodeMeters meters,
-            AdminParts admin,
+            MembershipRequests memberships,
+            MemberStatusCollector survey,
+            NodeDiagnosis diagnosis,
+            Reporter reporter,
+            OperatorRequests operators,
             LongSupplier applyLag) {
         this.machine = machine;
         this.frontend = frontend;
@@ -78,11 +88,18 @@ public final class NodeClientGateway<C, Q, R> implements ClientGateway, MemberRe
         this.publisher = publisher;
         this.staleWatches = new StaleWatchGuard(group, publisher, applyLag);
         this.payloads = new PayloadCodec(group.settings().limits().entryBytes());
-        this.memberships = admin.memberships.once();
-        this.admin = admin;
+        this.memberships = memberships.once();
+        this.survey = survey;
+        this.diagnosis = diagnosis;
+        this.reporter = reporter;
+        this.operators = operators;
         this.groupNumber = group.host().groupNumber();
         this.meters = meters;
         this.heap = group.heap();
+    }
+
+    StaleWatchGuard staleWatches() {
+        return staleWatches;
     }
 
     @Override
@@ -213,37 +230,37 @@ public final class NodeClientGateway<C, Q, R> implements ClientGateway, MemberRe
 
     @Override
     public Mono<List<MemberStatus>> cluster() {
-        return UserCodeGuard.around(Mono.defer(admin.survey::ask));
+        return UserCodeGuard.around(Mono.defer(survey::ask));
     }
 
     @Override
     public Mono<List<MemberReport>> reports(@Nullable NodeId through) {
-        return UserCodeGuard.around(Mono.defer(admin.reporter::ofAllMembers));
+        return UserCodeGuard.around(Mono.defer(reporter::ofAllMembers));
     }
 
     @Override
     public Mono<Diagnosis> diagnose() {
-        return UserCodeGuard.around(Mono.fromSupplier(admin.diagnosis::diagnose));
+        return UserCodeGuard.around(Mono.fromSupplier(diagnosis::diagnose));
     }
 
     @Override
     public Mono<NodeId> transferLeadership(@Nullable NodeId voter) {
-        return UserCodeGuard.around(admin.operators.transfer(voter, Caller.REMOTE));
+        return UserCodeGuard.around(operators.transfer(voter, Caller.REMOTE));
     }
 
     @Override
     public Mono<Long> snapshot(@Nullable NodeId member) {
-        return UserCodeGuard.around(admin.operators.snapshot(member, Caller.REMOTE));
+        return UserCodeGuard.around(operators.snapshot(member, Caller.REMOTE));
     }
 
     @Override
     public Flux<Bytes> backup(@Nullable NodeId member) {
-        return UserCodeGuard.around(admin.operators.backup(member, Caller.REMOTE));
+        return UserCodeGuard.around(operators.backup(member, Caller.REMOTE));
     }
 
     @Override
     public Flux<Bytes> unsafeLocalBackup(NodeId member) {
-        return UserCodeGuard.around(admin.operators.localBackup(member));
+        return UserCodeGuard.around(operators.localBackup(member));
     }
 
     /** Ends with the node, as its leaders do. */

@@ -6,41 +6,74 @@ import io.github.reactiveraft.api.ClusterIdentity;
 import io.github.reactiveraft.api.CommandVersions;
 import io.github.reactiveraft.api.Diagnosis;
 import io.github.reactiveraft.api.Health;
+import io.github.reactiveraft.api.LeaderExecution;
 import io.github.reactiveraft.api.NodeMetrics;
 import io.github.reactiveraft.api.RaftAdmin;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.api.StorageHealth;
+import io.github.reactiveraft.api.model.EntryId;
 import io.github.reactiveraft.api.model.Recovered;
+import io.github.reactiveraft.api.model.Sender;
 import io.github.reactiveraft.api.model.SnapshotMeta;
+import io.github.reactiveraft.api.model.TermRun;
 import io.github.reactiveraft.api.spi.PeerReply;
 import io.github.reactiveraft.api.spi.RaftTransport;
 import io.github.reactiveraft.api.spi.RequestHandler;
+import io.github.reactiveraft.api.spi.StorageException;
 import io.github.reactiveraft.core.protocol.ClusterBindingState;
 import io.github.reactiveraft.core.protocol.Event;
+import io.github.reactiveraft.core.protocol.Event.DiskStalled;
 import io.github.reactiveraft.core.protocol.Event.ElectionTimeout;
+import io.github.reactiveraft.core.protocol.RaftCore;
 import io.github.reactiveraft.core.protocol.RaftView;
+import io.github.reactiveraft.core.replicated.Applied;
+import io.github.reactiveraft.core.replicated.Replica;
+import io.github.reactiveraft.core.runtime.IoLane;
+import io.github.reactiveraft.core.runtime.internal.admin.OperatorRequests;
+import io.github.reactiveraft.core.runtime.internal.client.ChangeRing;
+import io.github.reactiveraft.core.runtime.internal.client.ChangeTopics;
 import io.github.reactiveraft.core.runtime.internal.client.ClientFrontend;
+import io.github.reactiveraft.core.runtime.internal.client.ExecutionStage;
 import io.github.reactiveraft.core.runtime.internal.client.LocalWatches;
 import io.github.reactiveraft.core.runtime.internal.client.StaleWatchGuard;
+import io.github.reactiveraft.core.runtime.internal.client.WatchRegistry;
+import io.github.reactiveraft.core.runtime.internal.diagnosis.InboundRequestTracker;
+import io.github.reactiveraft.core.runtime.internal.diagnosis.NodeDiagnosis;
 import io.github.reactiveraft.core.runtime.internal.group.ApplyBacklog;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.group.GroupStorage;
+import io.github.reactiveraft.core.runtime.internal.log.DiskHealth;
+import io.github.reactiveraft.core.runtime.internal.log.EntryTimestamps;
+import io.github.reactiveraft.core.runtime.internal.log.LogCache;
+import io.github.reactiveraft.core.runtime.internal.log.LogWriter;
 import io.github.reactiveraft.core.runtime.internal.loop.RaftLoop;
 import io.github.reactiveraft.core.runtime.internal.loop.StatusPublisher;
-import io.github.reactiveraft.core.runtime.internal.member.MemberParts;
+import io.github.reactiveraft.core.runtime.internal.loop.Stopwatch;
+import io.github.reactiveraft.core.runtime.internal.member.MembershipManager;
 import io.github.reactiveraft.core.runtime.internal.member.MembershipRequests;
 import io.github.reactiveraft.core.runtime.internal.member.UpgradeCommandSwitch;
 import io.github.reactiveraft.core.runtime.internal.monitor.ListenerMetrics;
 import io.github.reactiveraft.core.runtime.internal.monitor.NodeHealth;
 import io.github.reactiveraft.core.runtime.internal.monitor.NodeMeters;
 import io.github.reactiveraft.core.runtime.internal.peer.ConnectionCheck;
+import io.github.reactiveraft.core.runtime.internal.peer.Handshaker;
 import io.github.reactiveraft.core.runtime.internal.peer.LogRepair;
 import io.github.reactiveraft.core.runtime.internal.peer.MemberHeaps;
+import io.github.reactiveraft.core.runtime.internal.peer.MemberStatusCollector;
 import io.github.reactiveraft.core.runtime.internal.peer.MissingTailProbe;
 import io.github.reactiveraft.core.runtime.internal.peer.PeerClients;
 import io.github.reactiveraft.core.runtime.internal.peer.RepairEntrySource;
 import io.github.reactiveraft.core.runtime.internal.role.RoleFlows;
+import io.github.reactiveraft.core.runtime.internal.state.Applier;
+import io.github.reactiveraft.core.runtime.internal.state.DivergenceDetector;
+import io.github.reactiveraft.core.runtime.internal.state.LogCompaction;
+import io.github.reactiveraft.core.runtime.internal.state.SnapshotCatalog;
+import io.github.reactiveraft.core.runtime.internal.state.SnapshotFetcher;
+import io.github.reactiveraft.core.runtime.internal.state.SnapshotRequests;
+import io.github.reactiveraft.core.runtime.internal.state.SnapshotTaker;
+import io.github.reactiveraft.core.runtime.internal.state.StateDigests;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.slf4j.ILoggerFactory;
@@ -57,31 +90,54 @@ public final class NodeRuntime<C, Q, R> {
     private final Logger logger;
     private final GroupContext group;
     private final GroupStorage storage;
-    private final Mono<Void> release;
+    private final StateMachine<C, Q, R> machine;
     private final Recovered recovered;
-    private final RaftLoop loop;
-    private final LogParts log;
-    private final StateParts<C, R> state;
-    private final StatusPublisher publisher;
-    private final ClientFrontend<C, Q, R> frontend;
-    private final InboundRpcs rpcs;
-    private final RoleFlows roles;
-    private final EffectRunner effects;
+    private final Mono<Void> release;
+
+    private final EntryTimestamps logClock;
     private final PeerClients peers;
-    private final PeerParts identity;
-    private final MemberParts members;
-    private final UpgradeCommandSwitch<C> upgrades;
-    private final AdminParts admin;
     private final NodeHealth health;
     private final NodeMeters meters;
-    private final NodeClientGateway<C, Q, R> clients;
+    private final RaftLoop loop;
+    private final StatusPublisher publisher;
     private final GracefulShutdown shutdown;
+
+    private final DiskHealth disk;
+    private final LogWriter writer;
+    private final LogCache cache;
+    private final SnapshotCatalog snapshots;
+    private final SnapshotFetcher fetcher;
+    private final RoleFlows roles;
+
+    private final ClientFrontend<C, Q, R> frontend;
+    private final WatchRegistry<R> watches;
+    private final LocalWatches<R> localWatches;
+    private final Replica<C, R> replica;
+    private final StateDigests<R> digests;
+    private final Applier<C, R> applier;
+    private final SnapshotTaker taker;
+    private final LogCompaction compaction;
+    private final ExecutionStage<R> executions;
+
+    private final IdentityGuard identity;
+    private final MembershipManager members;
+    private final UpgradeCommandSwitch<C> upgrades;
+    private final MemberStatusCollector survey;
+    private final NodeDiagnosis diagnosis;
+    private final Reporter reporter;
+    private final OperatorRequests operators;
+
+    private final NodeClientGateway<C, Q, R> clients;
+    private final InboundRpcs rpcs;
+    private final EffectRunner effects;
     private final GroupControl control;
+
     private final Sinks.One<Void> terminated = Sinks.one();
     private boolean isStopping;
 
     /**
-     * Builds the parts from what the storage held; nothing runs yet.
+     * Builds the parts from what the storage held; nothing runs yet. The order matters: the {@code new…} methods read
+     * the fields that were set before them. A part reaches a later one through a callback, and only after the start.
      *
      * @param release subscribed to once the parts have stopped; the group has ended when it completes
      */
@@ -97,74 +153,157 @@ public final class NodeRuntime<C, Q, R> {
         this.logger = loggers.getLogger(NodeRuntime.class.getName());
         this.group = group;
         this.storage = storage;
+        this.machine = machine;
         this.recovered = recovered;
         this.release = release;
-        LoopParts base = new LoopParts(group, transport, recovered, binding, this::effects, this::heard, this::failed);
-        loop = base.loop;
-        peers = base.peers;
-        health = base.health;
-        meters = base.meters;
+
+        logClock = new EntryTimestamps(group, lastEntry(recovered), recovered.lastTimestamp());
+        Handshaker handshaker = new Handshaker(group, transport, this::loop, logClock, this::introduced);
+        peers = new PeerClients(group, transport, () -> loop().view(), this::heard, handshaker);
+        InboundRequestTracker contacts = new InboundRequestTracker(group.withContactClock(), peers, logClock);
+        health = new NodeHealth(group.withContactClock(), contacts);
+        meters = new NodeMeters(group, health);
+        RaftCore core = new RaftCore(group.self(), recovered, binding);
+        loop = new RaftLoop(core, group.loop(), meters, this::effects, this::failed);
         publisher = new StatusPublisher(loop.view(), loggers, group.logName());
         shutdown = new GracefulShutdown(group, loop, publisher, () -> stop(new RaftException.Closed(group.self())));
 
-        log = new LogParts(group, storage, transport, recovered, base);
-        roles = new RoleFlows(
+        disk = new DiskHealth(group.pausable());
+        Stopwatch syncs = meters.stopwatch(NodeMetrics.Listener::synced);
+        writer = new LogWriter(storage.log(), new IoLane(storage.io()), group.loop(), syncs, this::diskFull);
+        cache = new LogCache(group, storage, group.limits().tailBytes());
+        snapshots = new SnapshotCatalog(group, storage, recovered.snapshot(), cache.throttle());
+        fetcher = new SnapshotFetcher(group, storage, transport);
+        roles = newRoleFlows();
+
+        frontend = new ClientFrontend<>(
+                loop, machine, group, transport, publisher, logClock::now, Mono.defer(this::versions), meters);
+        watches = newWatchRegistry();
+        localWatches = new LocalWatches<>(watches, machine::resultCodec);
+        replica = new Replica<>(machine, group.use()::changing);
+        digests = new StateDigests<>(group, replica, machine.resultCodec());
+        Stopwatch applies = meters.stopwatch(NodeMetrics.Listener::applied);
+        applier = new Applier<>(group, cache, replica, snapshots, digests, applies, this::publish);
+        taker = newSnapshotTaker();
+        SnapshotRequests snapshotRequests = new SnapshotRequests(group, loop, publisher, applier, taker, snapshots);
+        compaction = new LogCompaction(snapshotRequests, replica);
+        executions = new ExecutionStage<>(group, loop, replica, frontend.proposals());
+
+        identity = new IdentityGuard(
+                group, storage, transport, recovered, loop, handshaker, peers, cache, publisher, loggers);
+        members = new MembershipManager(
+                group, loop, peers, roles.followers(), publisher, replica, frontend, identity.memberCheck());
+        upgrades = new UpgradeCommandSwitch<>(group, loop, peers, machine, frontend.proposals(), compaction::isDue);
+        survey = new MemberStatusCollector(group, transport, peers::members, loop::view, publisher);
+        NodeDiagnosis.Problems problems = identity.problems(publisher::status, logClock::problem);
+        diagnosis = new NodeDiagnosis(group, transport, peers::members, loop::view, contacts, problems);
+        reporter = new Reporter(group, storage, loop, peers, publisher, diagnosis, replica);
+        operators = newOperatorRequests(snapshotRequests);
+
+        clients = newClientGateway();
+        rpcs = newInboundRpcs();
+        effects = new EffectRunner(group, loop, cache, writer, disk, rpcs, roles, frontend, applier, taker, fetcher);
+        control = new GroupControl(
+                group, storage, loop, roles, cache, watches, members.requests(), reporter, this::isReady);
+    }
+
+    private static EntryId lastEntry(Recovered recovered) {
+        List<TermRun> terms = recovered.termRuns();
+        return terms.isEmpty()
+                ? recovered.base()
+                : new EntryId(terms.get(terms.size() - 1).term(), recovered.lastIndex());
+    }
+
+    private RoleFlows newRoleFlows() {
+        return new RoleFlows(
                 group.pausable(),
                 peers,
                 new ConnectionCheck(group, peers, loop::view, this::isSound),
                 loop::view,
                 loop.views(),
                 loop.milestones(),
-                log.cache,
-                log.snapshots,
-                log.disk);
-        frontend = new ClientFrontend<>(
-                loop, machine, group, transport, publisher, base.logClock::now, Mono.defer(this::versions), meters);
-        state = new StateParts<>(group, storage, machine, base, log, roles.followers(), frontend, publisher);
+                cache,
+                snapshots,
+                disk);
+    }
 
-        identity = new PeerParts(group, storage, transport, recovered, base, log.cache, publisher, loggers);
-        members = new MemberParts(
-                group, loop, peers, roles.followers(), publisher, state.replica, frontend, identity.memberCheck());
-        upgrades =
-                new UpgradeCommandSwitch<>(group, loop, peers, machine, frontend.proposals(), state.compaction::isDue);
+    private WatchRegistry<R> newWatchRegistry() {
+        SnapshotMeta snapshot = snapshots.newest();
+        // The changes before this state are not told to anybody.
+        ChangeRing<R> changes = new ChangeRing<>(
+                machine.resultCodec(), group.limits().watchBytes(), snapshot == null ? 0 : snapshot.index());
+        return new WatchRegistry<>(
+                group.self(),
+                changes,
+                loop::execute,
+                frontend.reads().caughtUp(),
+                ChangeTopics.of(machine),
+                group.loop(),
+                logClock.start());
+    }
 
-        admin = new AdminParts(group, storage, transport, base, publisher, identity, members, roles, frontend, state);
-        clients = new NodeClientGateway<>(
-                machine, frontend, state.watches, publisher, group, meters, admin, health::applyLag);
-        rpcs = new InboundRpcs(
+    private SnapshotTaker newSnapshotTaker() {
+        return new SnapshotTaker(
+                group,
+                storage,
+                replica,
+                index -> loop.view().memberships().at(index),
+                roles.followers()::retainedIndex,
+                cache.throttle());
+    }
+
+    private OperatorRequests newOperatorRequests(SnapshotRequests snapshotRequests) {
+        return new OperatorRequests(
+                group,
+                storage,
+                loop,
+                publisher,
+                peers,
+                roles.followers()::isReady,
+                frontend.reads().caughtUp(),
+                snapshotRequests);
+    }
+
+    private NodeClientGateway<C, Q, R> newClientGateway() {
+        return new NodeClientGateway<>(
+                machine,
+                frontend,
+                watches,
+                publisher,
+                group,
+                meters,
+                members.requests(),
+                survey,
+                diagnosis,
+                reporter,
+                operators,
+                health::applyLag);
+    }
+
+    private InboundRpcs newInboundRpcs() {
+        return new InboundRpcs(
                 loop,
                 publisher,
                 roles.candidacy()::preVoted,
                 group::isMachineBehind,
                 new ApplyBacklog(group)::admits,
-                router());
-        effects = new EffectRunner(group, loop, log, rpcs, roles, frontend, state);
-        control = new GroupControl(
-                group,
-                storage,
-                loop,
-                roles,
-                log.cache,
-                state.watches,
-                members.requests(),
-                admin.reporter,
-                this::isReady);
+                newRequestRouter());
     }
 
-    private RequestRouter router() {
+    private RequestRouter newRequestRouter() {
         return new RequestRouter(
                 loop,
                 roles.electionTimer(),
                 roles.connections(),
                 group.heap(),
-                admin.reporter,
+                reporter,
                 members.answers(),
                 upgrades,
-                admin.operators,
+                operators,
                 frontend,
-                log.snapshots,
-                new RepairEntrySource(group, loop::view, log.cache),
-                state.digests,
+                snapshots,
+                new RepairEntrySource(group, loop::view, cache),
+                digests,
                 meters,
                 clients);
     }
@@ -175,6 +314,10 @@ public final class NodeRuntime<C, Q, R> {
 
     private boolean isSound() {
         return publisher.status().storage() == StorageHealth.OK && !group.isMachineBehind();
+    }
+
+    private RaftLoop loop() {
+        return loop;
     }
 
     private EffectRunner effects() {
@@ -205,10 +348,10 @@ public final class NodeRuntime<C, Q, R> {
     }
 
     private void run() {
-        loop.follow(log.writer.durable(), effects::durable);
+        loop.follow(writer.durable(), effects::durable);
         loop.follow(loop.views(), publisher::stepped);
         loop.follow(loop.milestones().distinctUntilChanged(RaftView::memberships), this::locate);
-        loop.follow(log.disk.changes(), publisher::disk);
+        loop.follow(disk.changes(), publisher::disk);
         loop.follow(frontend.reads().waiters().checks(loop, publisher), checked -> {});
         SnapshotMeta snapshot = recovered.snapshot();
         if (snapshot != null) {
@@ -216,9 +359,9 @@ public final class NodeRuntime<C, Q, R> {
         }
         loop.follow(frontend.wakeups().run(members.firstVersion()), never -> {});
         loop.follow(upgrades.run(frontend.reads().caughtUp()), submitted -> {});
-        state.run(this::applied);
-        loop.follow(log.fetcher.staged(), loop::emit);
-        loop.follow(log.fetcher.withoutRoom(), log.disk::full);
+        runStateMachine();
+        loop.follow(fetcher.staged(), loop::emit);
+        loop.follow(fetcher.withoutRoom(), disk::full);
         loop.follow(frontend.reads().answers(), answered -> {});
         loop.follow(
                 new LogRepair(group, storage, peers::members, loop::view, recovered.stranded()).found(), loop::emit);
@@ -229,7 +372,7 @@ public final class NodeRuntime<C, Q, R> {
         group.failing().monitor(group.heap()::problem);
         loop.follow(members.run(identity::offerId).flux(), never -> {});
         loop.follow(identity.events(), loop::emit);
-        loop.follow(admin.diagnosis.reports(), report -> {});
+        loop.follow(diagnosis.reports(), report -> {});
         roles.enter(loop.view());
         logger.info(
                 "node={} term={} lastIndex={} started cluster={} id={} members={}",
@@ -239,6 +382,20 @@ public final class NodeRuntime<C, Q, R> {
                 group.settings().cluster(),
                 Objects.toString(loop.view().binding().bound(), "none"),
                 loop.view().membership());
+    }
+
+    /** Starts the streams that execute and apply commands, take snapshots, and check the state. */
+    private void runStateMachine() {
+        loop.follow(executions.batches(), proposed -> {});
+        loop.follow(compaction.run(), adopted -> {});
+        loop.follow(applier.applied(), this::applied);
+        loop.follow(applier.silences(), never -> {});
+        loop.follow(taker.taken(), loop::emit);
+        loop.follow(snapshots.verifier().sound(), sound -> {});
+        loop.follow(group.files().damage().publishOn(group.loop()).flux(), never -> {});
+        loop.follow(storage.lostFiles(group).flux(), never -> {});
+        loop.follow(
+                new DivergenceDetector(group, peers::members, loop::view).differences(digests.taken()), warned -> {});
     }
 
     private void locate(RaftView view) {
@@ -251,10 +408,26 @@ public final class NodeRuntime<C, Q, R> {
         shutdown.onRoleEvent(event);
     }
 
-    private void applied() {
+    /** Passes on what an applied entry produced: changes for watchers, and a result for its proposer. */
+    private void publish(Applied<R> applied, long index) {
+        watches.applied(index, applied.changes());
+        frontend.proposals().applied(index, applied);
+    }
+
+    /** Tells those that wait for the state that it has moved on. */
+    private void applied(Applier.Slice slice) {
+        if (slice.isRestored()) {
+            watches.restored(applier.lastApplied(), snapshots.newest());
+        }
+        taker.applied(slice);
+        compaction.applied();
+        executions.applied(slice.last().term());
+        roles.followers().announceCommit(watches.lastWithTopic());
+        frontend.applied(slice.last().term());
+        frontend.reads().waiters().applied(applier.lastApplied());
         upgrades.applied();
-        health.applied(state.applier.lastApplied(), loop.view());
-        publisher.applied(state.applier.lastApplied());
+        health.applied(applier.lastApplied(), loop.view());
+        publisher.applied(applier.lastApplied());
     }
 
     /** A peer answered with its status or a refusal, which tells what it knows about this node. */
@@ -263,6 +436,18 @@ public final class NodeRuntime<C, Q, R> {
             if (!isStopping) {
                 identity.heard(reply);
             }
+        });
+    }
+
+    private void introduced(Sender from, String address) {
+        peers.introduced(from, address);
+    }
+
+    /** Records that the disk is full, and makes a leader step down at once; from any thread. */
+    private void diskFull(StorageException cause) {
+        loop.execute(() -> {
+            disk.full(cause);
+            loop.step(new DiskStalled(loop.view().epoch()));
         });
     }
 
@@ -286,8 +471,19 @@ public final class NodeRuntime<C, Q, R> {
         frontend.close(cause);
         loop.close();
         rpcs.close();
-        state.watches.close(cause);
-        loop.finish(state.prepareNextStart(cause).then(release).doFinally(signal -> end(cause)));
+        watches.close(cause);
+        loop.finish(prepareNextStart(cause).then(release).doFinally(signal -> end(cause)));
+    }
+
+    /** The node stops. Keeps its next start from serving a state that is damaged or wrong. */
+    private Mono<Void> prepareNextStart(RaftException cause) {
+        if (cause.getCause() instanceof DivergenceDetector.DivergedException) {
+            return storage.runOnIo(storage.log()::markDiverged)
+                    .doOnError(failure -> logger.error(
+                            "node={} could not mark its data as wrong, so keep it stopped", group.logName(), failure))
+                    .onErrorComplete();
+        }
+        return cause instanceof RaftException.Fatal ? snapshots.checkAtNextStart() : Mono.empty();
     }
 
     private void end(RaftException cause) {
@@ -321,11 +517,11 @@ public final class NodeRuntime<C, Q, R> {
     }
 
     public LocalWatches<R> watches() {
-        return state.localWatches;
+        return localWatches;
     }
 
     public StaleWatchGuard staleWatches() {
-        return clients.staleWatches;
+        return clients.staleWatches();
     }
 
     public StatusPublisher publisher() {
@@ -341,17 +537,17 @@ public final class NodeRuntime<C, Q, R> {
     }
 
     public RaftAdmin admin() {
-        return new NodeAdmin(publisher, admin);
+        return new NodeAdmin(publisher, members.requests(), survey, diagnosis, operators);
     }
 
     public Diagnosis diagnosis() {
-        return admin.diagnosis.diagnose();
+        return diagnosis.diagnose();
     }
 
     public Health health() {
         Diagnosis found = diagnosis();
         Health own = upgrades.conclude(
-                state.conclude(health.conclude(publisher.status(), loop.view(), found, log.disk.sinceCheck())));
+                withRestartReason(health.conclude(publisher.status(), loop.view(), found, disk.sinceCheck())));
         return group.heap()
                 .quotaProblem(group.settings().group())
                 .filter(full -> own.isReady() && found.isHealthy())
@@ -359,8 +555,17 @@ public final class NodeRuntime<C, Q, R> {
                 .orElse(own);
     }
 
+    /** A process that needs a restart is not live, though it may still serve. */
+    private Health withRestartReason(Health found) {
+        return replica.execution()
+                .flatMap(LeaderExecution::restartReason)
+                .filter(reason -> found.isLive())
+                .map(reason -> new Health(found.readiness(), false, reason))
+                .orElse(found);
+    }
+
     private boolean isReady() {
-        return !upgrades.isRollingBack() && health.isReady(publisher.status(), loop.view(), log.disk.sinceCheck());
+        return !upgrades.isRollingBack() && health.isReady(publisher.status(), loop.view(), disk.sinceCheck());
     }
 
     public NodeMeters meters() {
@@ -369,6 +574,6 @@ public final class NodeRuntime<C, Q, R> {
 
     public NodeMetrics measure(NodeMetrics.Listener listener) {
         return new ListenerMetrics(
-                new ListenerMetrics.Sources(meters, health, loop, log.writer, state.applier, state.watches), listener);
+                new ListenerMetrics.Sources(meters, health, loop, writer, applier, watches), listener);
     }
 }

@@ -62,14 +62,15 @@ public final class Reporter {
     Reporter(
             GroupContext group,
             GroupStorage storage,
-            LoopParts base,
+            RaftLoop loop,
+            PeerClients peers,
             StatusPublisher publisher,
             NodeDiagnosis diagnosis,
             Replica<?, ?> replica) {
         this.group = group;
         this.storage = storage;
-        this.loop = base.loop;
-        this.peers = base.peers;
+        this.loop = loop;
+        this.peers = peers;
         this.publisher = publisher;
         this.diagnosis = diagnosis;
         this.replica = replica;

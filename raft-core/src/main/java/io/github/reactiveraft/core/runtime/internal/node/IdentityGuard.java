@@ -19,14 +19,18 @@ import io.github.reactiveraft.core.runtime.internal.log.LogCache;
 import io.github.reactiveraft.core.runtime.internal.loop.RaftLoop;
 import io.github.reactiveraft.core.runtime.internal.loop.StatusPublisher;
 import io.github.reactiveraft.core.runtime.internal.peer.Handshaker;
+import io.github.reactiveraft.core.runtime.internal.peer.PeerClients;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.ILoggerFactory;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** Builds the parts that know who the other nodes are, and whether this node and they belong together. */
-final class PeerParts {
+/**
+ * Keeps a node from working with the wrong cluster or on outdated data. It filters incoming requests, holds back the
+ * elections of a node that must not lead, and checks what the peers know about this node.
+ */
+final class IdentityGuard {
 
     private final RaftLoop loop;
     private final Handshaker handshaker;
@@ -34,19 +38,21 @@ final class PeerParts {
     private final LegacyIdentityChecks withoutId;
     private final StaleCopyCheck staleCopy;
 
-    PeerParts(
+    IdentityGuard(
             GroupContext group,
             GroupStorage storage,
             RaftTransport transport,
             Recovered recovered,
-            LoopParts base,
+            RaftLoop loop,
+            Handshaker handshaker,
+            PeerClients peers,
             LogCache log,
             StatusPublisher publisher,
             ILoggerFactory loggers) {
-        loop = base.loop;
-        handshaker = base.handshaker;
-        withoutId = new LegacyIdentityChecks(group, transport, loop, log, recovered, publisher, base.peers);
-        identity = new NodeIdentity(group, storage, loop, base.peers, publisher, loggers);
+        this.loop = loop;
+        this.handshaker = handshaker;
+        withoutId = new LegacyIdentityChecks(group, transport, loop, log, recovered, publisher, peers);
+        identity = new NodeIdentity(group, storage, loop, peers, publisher, loggers);
         staleCopy = new StaleCopyCheck(storage, loop);
     }
 

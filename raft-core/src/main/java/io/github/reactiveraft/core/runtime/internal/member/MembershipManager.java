@@ -13,8 +13,11 @@ import io.github.reactiveraft.core.runtime.internal.role.Followers;
 import java.util.Collections;
 import reactor.core.publisher.Mono;
 
-/** Builds the parts of this package for one node. */
-public final class MemberParts {
+/**
+ * Changes the members and the command version of a group, on request or on the leader's own initiative. All changes of
+ * the members go through one {@link MembershipProposer}.
+ */
+public final class MembershipManager {
 
     private final MembershipRequestHandler answers;
     private final MembershipRequests requests;
@@ -22,7 +25,7 @@ public final class MemberParts {
     private final VersionSwitch versions;
     private final Mono<Void> readmissionsWithoutId;
 
-    public MemberParts(
+    public MembershipManager(
             GroupContext group,
             RaftLoop loop,
             PeerClients peers,
