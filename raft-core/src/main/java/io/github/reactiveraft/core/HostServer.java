@@ -20,6 +20,7 @@ import io.github.reactiveraft.core.host.internal.HostParts;
 import io.github.reactiveraft.core.host.internal.HostRuntime;
 import io.github.reactiveraft.core.host.internal.HostThreads;
 import io.github.reactiveraft.core.host.internal.StoredNode;
+import io.github.reactiveraft.core.host.internal.catalog.AdoptedGroup;
 import io.github.reactiveraft.core.host.internal.catalog.CatalogMachine;
 import io.github.reactiveraft.core.host.internal.replica.HostLevels;
 import io.github.reactiveraft.core.host.internal.replica.HostedReplica;
@@ -40,7 +41,9 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -367,5 +370,47 @@ public final class HostServer {
         HostSetup next = setup.copy();
         change.accept(next);
         return new HostServer(settings, next);
+    }
+
+    /** The options of a {@link HostServer}, which changes only a copy that it has not published yet. */
+    private static final class HostSetup {
+        /** Those that a host has in common with a single node. */
+        NodeSetup node = new NodeSetup();
+
+        SortedMap<String, Function<GroupId, ? extends StateMachine<?, ?, ?>>> kinds = new TreeMap<>();
+
+        @Nullable
+        HostTransport transport;
+
+        @Nullable
+        Path directory;
+
+        @Nullable
+        HostStorage storage;
+
+        Function<GroupId, StepObserver> observers = group -> StepObserver.NONE;
+        ReplicaStore store = RaftServer::of;
+        String zone = "";
+        String mainGroup = AdoptedGroup.FORMER_NAME;
+        int loopCount = Math.max(2, Runtime.getRuntime().availableProcessors());
+        int blockingCount = 8;
+        long memoryBytes = Runtime.getRuntime().maxMemory() / 4;
+
+        HostSetup copy() {
+            HostSetup copy = new HostSetup();
+            copy.node = node.copy();
+            copy.kinds = new TreeMap<>(kinds);
+            copy.transport = transport;
+            copy.directory = directory;
+            copy.storage = storage;
+            copy.observers = observers;
+            copy.store = store;
+            copy.zone = zone;
+            copy.mainGroup = mainGroup;
+            copy.loopCount = loopCount;
+            copy.blockingCount = blockingCount;
+            copy.memoryBytes = memoryBytes;
+            return copy;
+        }
     }
 }
