@@ -24,6 +24,8 @@ import java.util.Currency;
 import java.util.IllformedLocaleException;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -41,6 +43,25 @@ final class Scalars {
     static final int MAX_DIGITS = 1_000;
 
     private static final Pattern UUID_TEXT = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
+
+    private static final Set<Class<?>> WHOLE_NUMBERS = Set.of(Byte.class, Short.class, Integer.class, Long.class);
+    private static final Set<Class<?>> TIMES =
+            Set.of(Instant.class, LocalDateTime.class, OffsetDateTime.class, OffsetTime.class, ZonedDateTime.class);
+
+    /** From here on, a double does not have all whole numbers. */
+    private static final BigDecimal MAX_EXACT = BigDecimal.valueOf(1L << 53);
+
+    private static final Map<Class<?>, String> EXAMPLES = Map.of(
+            Instant.class, "2027-01-31T19:30:00Z",
+            OffsetDateTime.class, "2027-01-31T19:30:00+01:00",
+            ZonedDateTime.class, "2027-01-31T19:30:00+01:00[Europe/Paris]",
+            LocalDateTime.class, "2027-01-31T19:30:00",
+            LocalDate.class, "2027-01-31",
+            LocalTime.class, "19:30:00",
+            Duration.class, "PT1H30M",
+            byte[].class, "aGk= (Base64)",
+            Currency.class, "EUR",
+            Locale.class, "de-CH");
 
     private static final List<Scalar<?>> ALL = List.of(
             text("String", String.class, text -> text, text -> text),
@@ -189,6 +210,33 @@ final class Scalars {
         return number;
     }
 
+    /** Rewrites what other languages write into the form that Java reads, where it has only one meaning. */
+    private static String rewritten(Class<?> type, String text) {
+        if (WHOLE_NUMBERS.contains(type)) {
+            BigDecimal number = decimal(text);
+            return number.abs().compareTo(MAX_EXACT) < 0
+                    ? number.toBigIntegerExact().toString()
+                    : text;
+        } else if (TIMES.contains(type)) {
+            return text.replaceFirst("^([-+\\d]+) (?=\\d)", "$1T")
+                    .replaceFirst("(:[\\d.]++) ?(?:UTC|Z)$", "$1Z")
+                    .replaceFirst("(:[\\d.]++) ?([-+]\\d\\d):?(\\d\\d)(?=$|\\[)", "$1$2:$3")
+                    .replaceFirst("(:[\\d.]++) ?([-+]\\d\\d)$", "$1$2:00")
+                    .replaceFirst("(T\\d\\d:\\d\\d)(?=[-+Z])", "$1:00");
+        } else if (type == byte[].class) {
+            return text.replace('-', '+').replace('_', '/').replaceAll("[\\r\\n]", "");
+        } else if (type == UUID.class) {
+            return text.replaceFirst("^(?:urn:uuid:|\\{(?=.*}$))([^}]*+)}?$", "$1")
+                    .replaceFirst("^(\\w{8})(\\w{4})(\\w{4})(\\w{4})(\\w{12})$", "$1-$2-$3-$4-$5");
+        }
+        return type == Locale.class ? text.replace('_', '-') : text;
+    }
+
+    /** Ends the message about a text that is not valid. */
+    private static String example(Class<?> type) {
+        return EXAMPLES.containsKey(type) ? ", such as " + EXAMPLES.get(type) : "";
+    }
+
     private static InvalidValueException tooManyDigits() {
         return new InvalidValueException("a number may have at most " + MAX_DIGITS + " digits, and a scale as large");
     }
@@ -243,11 +291,11 @@ final class Scalars {
                 throw explained;
             } catch (IllegalArgumentException | DateTimeException | ArithmeticException malformed) {
                 if (triesOtherForms) {
-                    return parse(text, other -> OtherForms.rewritten(type, other), false);
+                    return parse(text, other -> rewritten(type, other), false);
                 }
                 throw new InvalidValueException(
                         InvalidValueException.Kind.MALFORMED,
-                        InvalidValueException.quoted(text) + " is not a valid " + name() + OtherForms.example(type),
+                        InvalidValueException.quoted(text) + " is not a valid " + name() + example(type),
                         malformed);
             }
         }
@@ -268,7 +316,7 @@ final class Scalars {
                 return false;
             }
             BigDecimal number = new BigDecimal(value.toString()).stripTrailingZeros();
-            return number.abs().compareTo(OtherForms.MAX_EXACT) >= 0 || (number.scale() > 0 && number.precision() > 15);
+            return number.abs().compareTo(MAX_EXACT) >= 0 || (number.scale() > 0 && number.precision() > 15);
         }
 
         /** A number may also come as a string, because JavaScript has no exact numbers above 2^53. */
