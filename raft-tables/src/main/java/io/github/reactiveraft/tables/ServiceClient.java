@@ -165,7 +165,12 @@ public final class ServiceClient {
      * @return the result; empty for {@link Void}
      */
     public <R> Mono<R> submit(Command<R> command) {
-        return UserCodeGuard.around(keys == null ? router.submit(command, null) : router.submitThrough(keys, command));
+        return UserCodeGuard.around(keys == null ? router.submit(command, null) : submitThrough(keys, command));
+    }
+
+    private <R> Mono<R> submitThrough(KeySource source, Command<R> command) {
+        return router.route(
+                command, shard -> source.submit(command, shard, key -> shard.submit(command, key.orElse(null))));
     }
 
     /**

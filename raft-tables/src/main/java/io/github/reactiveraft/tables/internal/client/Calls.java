@@ -49,7 +49,7 @@ public final class Calls {
         return submit(command, null);
     }
 
-    <R> Mono<R> submit(Command<R> command, @Nullable String key) {
+    public <R> Mono<R> submit(Command<R> command, @Nullable String key) {
         return submit(command, key, null);
     }
 

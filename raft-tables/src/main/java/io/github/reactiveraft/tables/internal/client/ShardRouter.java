@@ -8,7 +8,6 @@ import io.github.reactiveraft.tables.DurableConsumer;
 import io.github.reactiveraft.tables.Event;
 import io.github.reactiveraft.tables.Query;
 import io.github.reactiveraft.tables.Range;
-import io.github.reactiveraft.tables.ServiceClient;
 import io.github.reactiveraft.tables.Table;
 import io.github.reactiveraft.tables.Update;
 import io.github.reactiveraft.tables.internal.json.InvalidValueException;
@@ -108,10 +107,10 @@ public final class ShardRouter {
         }
     }
 
-    public <R> Mono<R> submitThrough(ServiceClient.KeySource keys, Command<R> command) {
+    /** Passes the shard that owns a command to {@code submit}. A command without a valid shard key is rejected. */
+    public <R> Mono<R> route(Command<R> command, Function<Calls, Mono<R>> submit) {
         try {
-            Calls owner = ownerOf(command);
-            return keys.submit(command, owner, key -> owner.submit(command, key.orElse(null)));
+            return submit.apply(ownerOf(command));
         } catch (IllegalArgumentException invalid) {
             return Mono.error(Calls.rejected(invalid));
         }
