@@ -44,12 +44,17 @@ public record SessionPolicy(boolean isExactlyOnce, Duration timeout, Duration pa
         return new SessionPolicy(false, DEFAULTS.timeout, DEFAULTS.patience);
     }
 
+    /** Returns how long a command or read is tried before it fails. This is the same value as {@link #patience}. */
+    public Duration requestTimeout() {
+        return patience;
+    }
+
     /** Returns a copy with another {@link #timeout}. */
     public SessionPolicy withTimeout(Duration newTimeout) {
         return new SessionPolicy(isExactlyOnce, newTimeout, patience);
     }
 
-    /** Returns a copy in which a command or read is tried for this long; {@link #patience} returns it. */
+    /** Returns a copy in which a command or read is tried for this long; {@link #requestTimeout} returns it. */
     public SessionPolicy withRequestTimeout(Duration requestTimeout) {
         return new SessionPolicy(isExactlyOnce, timeout, requestTimeout);
     }

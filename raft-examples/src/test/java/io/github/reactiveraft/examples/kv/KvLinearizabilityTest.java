@@ -61,7 +61,7 @@ class KvLinearizabilityTest {
         StepVerifier.create(cluster.drive(clients.takeUntilOther(cluster.chaos(chaos))))
                 .verifyComplete();
         // Nodes go on asking for outcomes that they did not see, though their clients have left.
-        cluster.advance(SessionPolicy.defaults().patience());
+        cluster.advance(SessionPolicy.defaults().requestTimeout());
         StepVerifier.create(cluster.awaitConverged()).verifyComplete();
         return history.operations();
     }

@@ -121,7 +121,7 @@ public final class OperatorRequests {
 
     private Mono<Void> caughtUp(Caller caller) {
         Duration brief = group.timing().electionTimeoutMax().multipliedBy(BRIEF_TIMEOUTS);
-        Duration timeout = group.settings().sessions().patience();
+        Duration timeout = group.settings().sessions().requestTimeout();
         return caughtUp.timeout(
                 caller == Caller.LOCAL && timeout.compareTo(brief) > 0 ? timeout : brief,
                 Mono.error(() -> new RaftException.Unavailable(

@@ -104,7 +104,7 @@ public final class ClientFrontend<C, Q, R> {
                 proposals);
         this.forwarding = new LeaderForwarding(group, transport, publisher);
         this.opening = Proposal.openSession(settings.sessions().timeout());
-        Duration timeout = settings.sessions().patience();
+        Duration timeout = settings.sessions().requestTimeout();
         Duration pause = settings.timing().heartbeat();
         // The leader that is known after a loss has probably replaced the one that was asked, so it is tried at once.
         Supplier<Pauses> pauses =

@@ -51,7 +51,7 @@ public final class MembershipRequests {
     private final Duration timeout;
 
     MembershipRequests(GroupContext group, StatusPublisher publisher, PeerClients peers, MembershipRequestHandler own) {
-        this(group, publisher, peers, own, group.settings().sessions().patience());
+        this(group, publisher, peers, own, group.settings().sessions().requestTimeout());
     }
 
     private MembershipRequests(

@@ -232,7 +232,7 @@ class CommandRetriesTest {
         hear(frontend().submit(4L));
         assertThat(heard).isEmpty();
 
-        bench.pass(SessionPolicy.defaults().patience());
+        bench.pass(SessionPolicy.defaults().requestTimeout());
 
         assertThat(heard).singleElement().isInstanceOf(Unavailable.class);
     }
