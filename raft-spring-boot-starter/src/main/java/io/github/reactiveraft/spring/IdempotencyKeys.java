@@ -29,8 +29,8 @@ import reactor.util.context.Context;
 import reactor.util.context.ContextView;
 
 /**
- * Finds the {@link KeyedRequest} for each call of a client bean. A command without one is a stray: it may belong to any
- * request that is under way.
+ * Finds the {@link KeyedRequest} for each call of a client bean. A command without one is unmatched: it may belong to
+ * any request that is under way.
  */
 final class IdempotencyKeys implements BeanPostProcessor {
 
@@ -43,9 +43,9 @@ final class IdempotencyKeys implements BeanPostProcessor {
 
     private final Set<String> packages = ConcurrentHashMap.newKeySet();
     private final PresentRequest requests = new PresentRequest();
-    private final AtomicLong begunStrayCount = new AtomicLong();
-    private final AtomicLong runningStrayCount = new AtomicLong();
-    private final AtomicLong runStrayCount = new AtomicLong();
+    private final AtomicLong begunUnmatchedCount = new AtomicLong();
+    private final AtomicLong runningUnmatchedCount = new AtomicLong();
+    private final AtomicLong runUnmatchedCount = new AtomicLong();
 
     IdempotencyKeys(RaftProperties.KeyMode mode) {
         this.mode = mode;
@@ -98,27 +98,28 @@ final class IdempotencyKeys implements BeanPostProcessor {
         });
     }
 
-    /** Tells later whether a stray has begun since, and one ran or may have run. */
-    BooleanSupplier straysFromNow() {
-        long begun = begunStrayCount.get();
-        long run = runStrayCount.get();
-        return () -> begunStrayCount.get() > begun && (runningStrayCount.get() > 0 || runStrayCount.get() > run);
+    /** Tells later whether an unmatched command has begun since, and one ran or may have run. */
+    BooleanSupplier watchUnmatchedCommands() {
+        long begun = begunUnmatchedCount.get();
+        long run = runUnmatchedCount.get();
+        return () ->
+                begunUnmatchedCount.get() > begun && (runningUnmatchedCount.get() > 0 || runUnmatchedCount.get() > run);
     }
 
-    private <R> Mono<R> stray(Mono<R> command, ContextView context) {
+    private <R> Mono<R> countAsUnmatched(Mono<R> command, ContextView context) {
         boolean isOfConsumer = context.hasKey(Calls.ReserveKeys.class);
         return isOfConsumer
                 ? command
                 : Mono.using(
                         () -> {
-                            runningStrayCount.incrementAndGet();
-                            begunStrayCount.incrementAndGet();
+                            runningUnmatchedCount.incrementAndGet();
+                            begunUnmatchedCount.incrementAndGet();
                             return new AtomicBoolean(true);
                         },
                         hasRun -> command.doOnError(KeyedRequest::hasChangedNothing, failure -> hasRun.set(false)),
                         hasRun -> {
-                            runStrayCount.addAndGet(hasRun.get() ? 1 : 0);
-                            runningStrayCount.decrementAndGet();
+                            runUnmatchedCount.addAndGet(hasRun.get() ? 1 : 0);
+                            runningUnmatchedCount.decrementAndGet();
                         });
     }
 
@@ -142,7 +143,7 @@ final class IdempotencyKeys implements BeanPostProcessor {
             return inRequest((found, context) -> Objects.requireNonNull(chosen.updateAndGet(first -> first != null
                     ? first
                     : found.map(request -> request.submit(command, (Calls) shard, name, bound != null, plain))
-                            .orElseGet(() -> stray(plain, context)))));
+                            .orElseGet(() -> countAsUnmatched(plain, context)))));
         }
 
         @Override
@@ -150,7 +151,7 @@ final class IdempotencyKeys implements BeanPostProcessor {
             return inRequest((found, context) -> key.isEmpty()
                     ? call
                     : found.map(request -> request.counted(call, Protection.UNKNOWN))
-                            .orElseGet(() -> stray(call, context)));
+                            .orElseGet(() -> countAsUnmatched(call, context)));
         }
 
         @Override

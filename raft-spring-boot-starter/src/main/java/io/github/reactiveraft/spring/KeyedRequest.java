@@ -37,7 +37,7 @@ final class KeyedRequest {
     private final boolean onlyReads;
     private final Supplier<@Nullable Object> handler;
     private final CommandNumbers numbers = new CommandNumbers();
-    private final BooleanSupplier mayStrayHaveRun;
+    private final BooleanSupplier mayUnmatchedHaveRun;
     private final AtomicInteger runCount = new AtomicInteger();
 
     /** The weakest among its commands; null before the first. */
@@ -59,7 +59,7 @@ final class KeyedRequest {
         this.key = key;
         this.onlyReads = Set.of("GET", "HEAD", "OPTIONS").contains(method);
         this.handler = handler;
-        this.mayStrayHaveRun = keys.straysFromNow();
+        this.mayUnmatchedHaveRun = keys.watchUnmatchedCommands();
     }
 
     /** For a parameter that is {@link Idempotent}. */
@@ -142,7 +142,7 @@ final class KeyedRequest {
 
     /** Whether a command ran meanwhile that belongs to no known request, and so perhaps to this one. */
     boolean mayHaveUnseenCommands() {
-        return !onlyReads && mayStrayHaveRun.getAsBoolean();
+        return !onlyReads && mayUnmatchedHaveRun.getAsBoolean();
     }
 
     boolean hasKey() {

@@ -29,10 +29,10 @@ final class ClusterSelector {
     /** After a longer time without reports, the client's own cluster may have served meanwhile. */
     private static final Duration LONGEST_GAP = Duration.ofSeconds(15);
 
-    private static final int MAX_STRAYS = 16;
+    private static final int MAX_FOREIGN_IDS = 16;
 
     /** The clusters that were seen while the client's own one had a leader, oldest first. */
-    private final Set<Optional<ClusterId>> strays = new LinkedHashSet<>();
+    private final Set<Optional<ClusterId>> foreignIds = new LinkedHashSet<>();
 
     private Set<String> memberAddresses = Set.of();
     private Set<String> answeringAddresses = Set.of();
@@ -103,7 +103,7 @@ final class ClusterSelector {
 
     /** The client works with this cluster from now on. */
     void begin(Cluster own) {
-        strays.clear();
+        foreignIds.clear();
         memberAddresses = Set.of();
         voterCount = 0;
         onServing(own);
@@ -123,8 +123,8 @@ final class ClusterSelector {
         candidacy = null;
     }
 
-    private boolean isStray(@Nullable ClusterId id) {
-        return strays.contains(Optional.ofNullable(id));
+    private boolean isKnownAsForeign(@Nullable ClusterId id) {
+        return foreignIds.contains(Optional.ofNullable(id));
     }
 
     /** For a client of a cluster without an id: that same cluster, if it has got an id. */
@@ -156,7 +156,7 @@ final class ClusterSelector {
         }
         if (own.isPresent() && own.get().hasLeader()) {
             onServing(own.get());
-            others.forEach(this::addStray);
+            others.forEach(this::rememberAsForeign);
             return Optional.empty();
         }
         Cluster other = others.stream()
@@ -176,10 +176,10 @@ final class ClusterSelector {
         return isCertain ? Optional.of(other) : Optional.empty();
     }
 
-    private void addStray(Cluster stray) {
-        strays.add(Optional.ofNullable(stray.id()));
-        if (strays.size() > MAX_STRAYS) {
-            strays.remove(strays.iterator().next());
+    private void rememberAsForeign(Cluster other) {
+        foreignIds.add(Optional.ofNullable(other.id()));
+        if (foreignIds.size() > MAX_FOREIGN_IDS) {
+            foreignIds.remove(foreignIds.iterator().next());
         }
     }
 
@@ -198,7 +198,7 @@ final class ClusterSelector {
     /** How many facts suggest that the other cluster is a mistake or a test restore, and no replacement. */
     private int objectionCount(Cluster other, boolean isOwnAnswering) {
         boolean isDeliberate = other.isRestored() || hasTakenOver(other);
-        return (isOwnAnswering ? 1 : 0) + (isStray(other.id()) ? 1 : 0) + (isDeliberate ? 0 : 1);
+        return (isOwnAnswering ? 1 : 0) + (isKnownAsForeign(other.id()) ? 1 : 0) + (isDeliberate ? 0 : 1);
     }
 
     /** Whether it runs where a majority of the client's own cluster ran. */

@@ -134,7 +134,7 @@ public final class Partitions {
         for (NodeId from : nodes) {
             for (NodeId to : nodes) {
                 if (!from.equals(to)) {
-                    network.link(from, to).wall(!isAllowed.test(from, to));
+                    network.link(from, to).setPartitioned(!isAllowed.test(from, to));
                 }
             }
         }

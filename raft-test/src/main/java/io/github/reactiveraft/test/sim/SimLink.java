@@ -27,8 +27,8 @@ public final class SimLink {
     /** What waits here is bounded by what its senders have in flight, and goes when they lose interest in it. */
     private final Deque<Message> held = new ArrayDeque<>();
 
-    private boolean isWhole = true;
-    private boolean isWalled;
+    private boolean isConnected = true;
+    private boolean isPartitioned;
     private boolean isClogged;
     private boolean isReleasing;
     private boolean hasOwnLatency;
@@ -49,7 +49,7 @@ public final class SimLink {
 
     /** Whether messages can pass. */
     public boolean isPassable() {
-        return isWhole && !isWalled;
+        return isConnected && !isPartitioned;
     }
 
     /**
@@ -111,19 +111,19 @@ public final class SimLink {
         return delay + delaySpread == 0 && bytesPerSecond == 0 && !isClogged;
     }
 
-    /** Repairs or cuts the cable. */
-    void repair(boolean enabled) {
-        isWhole = enabled;
+    /** Connects or cuts the link, independently of any partition. */
+    void setConnected(boolean enabled) {
+        isConnected = enabled;
         release();
     }
 
-    boolean isWalled() {
-        return isWalled;
+    boolean isPartitioned() {
+        return isPartitioned;
     }
 
     /** Puts the link behind a partition, or takes it out. */
-    void wall(boolean enabled) {
-        isWalled = enabled;
+    void setPartitioned(boolean enabled) {
+        isPartitioned = enabled;
         release();
     }
 

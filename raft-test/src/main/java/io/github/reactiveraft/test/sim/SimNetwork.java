@@ -135,8 +135,8 @@ public final class SimNetwork {
     }
 
     /** Repairs or cuts the link from one node to another. The opposite direction stays as it is. */
-    public void link(NodeId from, NodeId to, boolean isWhole) {
-        link(from, to).repair(isWhole);
+    public void link(NodeId from, NodeId to, boolean isConnected) {
+        link(from, to).setConnected(isConnected);
     }
 
     /**
@@ -147,7 +147,10 @@ public final class SimNetwork {
         for (NodeId from : nodes) {
             for (NodeId to : nodes) {
                 SimLink link = link(from, to);
-                link.wall(together.contains(from) ? !together.contains(to) : together.contains(to) || link.isWalled());
+                link.setPartitioned(
+                        together.contains(from)
+                                ? !together.contains(to)
+                                : together.contains(to) || link.isPartitioned());
             }
         }
     }
@@ -179,8 +182,8 @@ public final class SimNetwork {
         for (NodeId from : together) {
             for (NodeId to : together) {
                 SimLink link = link(from, to);
-                link.repair(true);
-                link.wall(false);
+                link.setConnected(true);
+                link.setPartitioned(false);
                 link.calm();
             }
         }

@@ -66,10 +66,10 @@ final class HostMachines implements SimHosts.Listener {
     /** The operators' actions and mistakes that took place. */
     final Set<Enum<?>> happened = new LinkedHashSet<>();
 
-    private final Set<Excuse> excuses = new LinkedHashSet<>();
+    private final Set<AllowedFailure> allowedFailures = new LinkedHashSet<>();
     private boolean isOver;
 
-    private record Excuse(SimDisk disk, StorageException.Reason reason) {}
+    private record AllowedFailure(SimDisk disk, StorageException.Reason reason) {}
 
     HostMachines(ChaosPlan plan) {
         random = Simulation.ofSeed(plan.seed()).random("hosts");
@@ -161,8 +161,8 @@ final class HostMachines implements SimHosts.Listener {
     }
 
     /** Lets the replica on this disk stop for this reason. */
-    void excuse(SimDisk disk, StorageException.Reason reason) {
-        excuses.add(new Excuse(disk, reason));
+    void allowFailure(SimDisk disk, StorageException.Reason reason) {
+        allowedFailures.add(new AllowedFailure(disk, reason));
     }
 
     /** The catalog and the groups of a host, with their disks. */
@@ -205,7 +205,7 @@ final class HostMachines implements SimHosts.Listener {
         boolean isExplained = log.checks().isLost(id)
                 || Stream.iterate(cause, Objects::nonNull, Throwable::getCause)
                         .anyMatch(each -> each instanceof StorageException storage
-                                ? disk != null && excuses.contains(new Excuse(disk, storage.reason()))
+                                ? disk != null && allowedFailures.contains(new AllowedFailure(disk, storage.reason()))
                                 : group != null && BUG.equals(each.getMessage()));
         if (!isExplained) {
             cluster.simulation()

@@ -108,7 +108,7 @@ final class HostMistakes {
         machines.logs(host).forEach((group, disk) -> {
             if (needsJournal(disk)) {
                 group.checks().onDamaged(host.id());
-                machines.excuse(disk, StorageException.Reason.CORRUPT);
+                machines.allowFailure(disk, StorageException.Reason.CORRUPT);
             }
         });
         return true;
@@ -172,8 +172,8 @@ final class HostMistakes {
     }
 
     private boolean swap(List<SimHost> hosts, SimDisk one, SimDisk other) {
-        machines.excuse(one, StorageException.Reason.IDENTITY);
-        machines.excuse(other, StorageException.Reason.IDENTITY);
+        machines.allowFailure(one, StorageException.Reason.IDENTITY);
+        machines.allowFailure(other, StorageException.Reason.IDENTITY);
         Runnable swap = () -> {
             CrashDisk first = one.disk().copy();
             one.replaceBy(other.disk().copy());

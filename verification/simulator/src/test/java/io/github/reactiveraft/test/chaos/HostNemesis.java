@@ -114,17 +114,17 @@ final class HostNemesis {
     private void fill(SimHost host) {
         cluster.faults().onFault(Fault.DISK_FULL, host.id());
         // A host cannot start without room. A replica that runs has to wait for it.
-        machines.excuse(host.directory().catalog(), StorageException.Reason.FULL);
+        machines.allowFailure(host.directory().catalog(), StorageException.Reason.FULL);
         host.directory().full(true);
         machines.later(random.nextLong(1_000, 15_000), () -> host.directory().full(false));
     }
 
     private void failOnce(Fault fault, SimHost host) {
         SimDisk disk = machines.any(host.directory().disks());
-        machines.excuse(disk, StorageException.Reason.IO);
+        machines.allowFailure(disk, StorageException.Reason.IO);
         if (fault == Fault.READ_ERROR && disk.equals(host.directory().journal())) {
             // Any replica may be the one that reads the journal.
-            machines.logs(host).values().forEach(log -> machines.excuse(log, StorageException.Reason.IO));
+            machines.logs(host).values().forEach(log -> machines.allowFailure(log, StorageException.Reason.IO));
         }
         cluster.faults().onFault(fault, host.id());
         if (fault == Fault.READ_ERROR) {
@@ -149,7 +149,7 @@ final class HostNemesis {
                 cluster.faults().onFault(fault, host.id());
                 if (InjectedDiskFaults.DAMAGE.contains(fault)) {
                     group.checks().onDamaged(host.id());
-                    machines.excuse(disk, StorageException.Reason.CORRUPT);
+                    machines.allowFailure(disk, StorageException.Reason.CORRUPT);
                 }
             }
         });

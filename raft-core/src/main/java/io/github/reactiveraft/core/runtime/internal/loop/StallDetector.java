@@ -12,8 +12,8 @@ import reactor.core.publisher.Mono;
  */
 public final class StallDetector {
 
-    /** How many stalls in a row are excused: a node that is always late must decide in the end, too. */
-    public static final int MAX_EXCUSED_STALLS = 3;
+    /** How many stalls in a row extend a timeout: a node that is always late must decide in the end, too. */
+    public static final int MAX_STALL_EXTENSIONS = 3;
 
     /** A delay that is late by this part of a heartbeat was a stall; schedulers are less late otherwise. */
     private static final int STALL_PART = 2;
@@ -28,13 +28,13 @@ public final class StallDetector {
 
     /** Completes after a delay without a stall; repeats the delay after a stall, a few times. */
     public Mono<Boolean> delayUnstalled(Duration wait) {
-        return delayUnstalled(wait, MAX_EXCUSED_STALLS);
+        return delayUnstalled(wait, MAX_STALL_EXTENSIONS);
     }
 
-    private Mono<Boolean> delayUnstalled(Duration wait, int excusedStalls) {
+    private Mono<Boolean> delayUnstalled(Duration wait, int extensionsLeft) {
         return delay(wait)
                 .flatMap(stalled ->
-                        stalled && excusedStalls > 0 ? delayUnstalled(wait, excusedStalls - 1) : Mono.just(stalled));
+                        stalled && extensionsLeft > 0 ? delayUnstalled(wait, extensionsLeft - 1) : Mono.just(stalled));
     }
 
     /** Emits after the delay, and says whether this node stalled during it. */

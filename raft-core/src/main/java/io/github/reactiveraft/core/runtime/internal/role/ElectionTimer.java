@@ -35,17 +35,17 @@ public final class ElectionTimer {
     private final GroupContext group;
     private final StallDetector stalls;
     private final Supplier<RaftView> views;
-    private final AdaptiveElectionTimeout punctuality;
+    private final AdaptiveElectionTimeout adaptiveTimeout;
     private final Sinks.Many<Integer> earlyTurns = Sinks.many().multicast().directBestEffort();
     /** The last contact before the latest pre-vote that this node refused. */
     private final Sinks.Many<Long> refusals = Sinks.many().replay().latest();
 
     private long lastContact;
-    private int excusedStalls;
+    private int stallExtensions;
 
     ElectionTimer(GroupContext group, Supplier<RaftView> views) {
         this.views = views;
-        this.punctuality = new AdaptiveElectionTimeout(group.timing());
+        this.adaptiveTimeout = new AdaptiveElectionTimeout(group.timing());
         this.group = group;
         this.stalls = new StallDetector(group);
         this.lastContact = group.time().nanos();
@@ -56,7 +56,7 @@ public final class ElectionTimer {
         restart();
         RaftView view = views.get();
         if (view.leader() != null) {
-            punctuality.heard(view.term(), lastContact);
+            adaptiveTimeout.heard(view.term(), lastContact);
         }
     }
 
@@ -76,12 +76,12 @@ public final class ElectionTimer {
     /** The silence begins anew. */
     void restart() {
         lastContact = group.time().nanos();
-        excusedStalls = 0;
+        stallExtensions = 0;
     }
 
-    private void excuse(boolean hasStalled) {
-        if (hasStalled && excusedStalls < StallDetector.MAX_EXCUSED_STALLS) {
-            excusedStalls++;
+    private void extendAfterStall(boolean hasStalled) {
+        if (hasStalled && stallExtensions < StallDetector.MAX_STALL_EXTENSIONS) {
+            stallExtensions++;
             lastContact = group.time().nanos();
         }
     }
@@ -112,7 +112,7 @@ public final class ElectionTimer {
         Flux<Event> silences = Flux.defer(() -> {
                     Duration drawn = draw();
                     return lapse(epoch)
-                            .concatWith(Mono.defer(() -> timeout(epoch, punctuality.timeout(drawn, views.get()))));
+                            .concatWith(Mono.defer(() -> timeout(epoch, adaptiveTimeout.timeout(drawn, views.get()))));
                 })
                 .repeat();
         return earlyTurns
@@ -149,7 +149,7 @@ public final class ElectionTimer {
     private Mono<Event> lapse(long epoch) {
         Duration wanted = group.timing().electionTimeoutMin();
         return Mono.defer(() -> stalls.delay(remaining(wanted)))
-                .doOnNext(this::excuse)
+                .doOnNext(this::extendAfterStall)
                 .repeat(() -> !remaining(wanted).isZero())
                 .then(Mono.just(new ContactLapsed(epoch)));
     }
@@ -157,7 +157,7 @@ public final class ElectionTimer {
     /** Emits if there was still no contact after the drawn timeout; else empty, as contact must lapse again. */
     private Mono<Event> timeout(long epoch, Duration drawn) {
         return Mono.defer(() -> stalls.delay(remaining(drawn)))
-                .doOnNext(this::excuse)
+                .doOnNext(this::extendAfterStall)
                 .map(waited -> remaining(drawn).isZero())
                 .or(refusal().thenReturn(true))
                 .filter(isDue -> isDue)

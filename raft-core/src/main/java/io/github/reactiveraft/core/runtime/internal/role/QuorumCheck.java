@@ -29,8 +29,8 @@ final class QuorumCheck {
     private final Supplier<RaftView> views;
     private final StallDetector stalls;
     private final SortedMap<NodeId, Long> heard = new TreeMap<>();
-    private long excusedUntil;
-    private int excusedStalls;
+    private long extendedUntil;
+    private int stallExtensions;
     private boolean hasGoneBack;
 
     QuorumCheck(GroupContext group, Supplier<RaftView> views) {
@@ -53,11 +53,11 @@ final class QuorumCheck {
         return Flux.defer(() -> {
             view.membership().voters().forEach(this::heard);
             view.membership().outgoing().forEach(this::heard);
-            excusedUntil = group.time().nanos();
+            extendedUntil = group.time().nanos();
             return stalls.delay(group.timing().electionTimeoutMin().dividedBy(2))
                     .repeat()
-                    .doOnNext(stalled -> excuse(stalled, isReached()))
-                    .filter(stalled -> !isReached() && group.time().nanos() - excusedUntil >= 0)
+                    .doOnNext(stalled -> extendAfterStall(stalled, isReached()))
+                    .filter(stalled -> !isReached() && group.time().nanos() - extendedUntil >= 0)
                     .map(stalled -> withoutMajority(view.epoch()))
                     .takeUntil(QuorumLost.class::isInstance);
         });
@@ -92,13 +92,13 @@ final class QuorumCheck {
     }
 
     /** Gives the peers more time after a stall, but only a few times while they do not answer. */
-    private void excuse(boolean hasStalled, boolean isReached) {
+    private void extendAfterStall(boolean hasStalled, boolean isReached) {
         if (isReached) {
-            excusedStalls = 0;
+            stallExtensions = 0;
             hasGoneBack = false;
-        } else if (hasStalled && excusedStalls < StallDetector.MAX_EXCUSED_STALLS) {
-            excusedStalls++;
-            excusedUntil =
+        } else if (hasStalled && stallExtensions < StallDetector.MAX_STALL_EXTENSIONS) {
+            stallExtensions++;
+            extendedUntil =
                     group.time().nanos() + group.timing().electionTimeoutMax().toNanos();
         }
     }
