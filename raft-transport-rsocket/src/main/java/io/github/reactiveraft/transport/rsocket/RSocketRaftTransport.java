@@ -147,8 +147,8 @@ public final class RSocketRaftTransport implements HostTransport {
      * on the same transport instance that you pass to the node, before or after the start.
      */
     public SecurityStatus security() {
-        return new SecurityStatus(() ->
-                Optional.ofNullable(Objects.requireNonNull(phase.get()).running).map(RunningTransport::gatekeeper));
+        return new SecurityStatus(() -> Optional.ofNullable(Objects.requireNonNull(phase.get()).running)
+                .map(RunningTransport::connectionAuthorizer));
     }
 
     @Override
@@ -286,7 +286,7 @@ public final class RSocketRaftTransport implements HostTransport {
     @Override
     public GroupConnector connector(RaftSettings host) {
         RunningTransport running = running();
-        ConnectionAuthorizer gatekeeper = running.gatekeeper();
+        ConnectionAuthorizer connectionAuthorizer = running.connectionAuthorizer();
         Endpoint own = running.listenAddress();
         String advertised = running.advertisedAddress();
         Endpoint seed = advertised.isEmpty() ? new Endpoint("localhost", own.port()) : Endpoint.toReach(advertised);
@@ -303,7 +303,9 @@ public final class RSocketRaftTransport implements HostTransport {
         return new SharedConnector(
                 client,
                 ClientConnections.ofHost(
-                        client, gatekeeper == null ? null : gatekeeper.dialer(null), running.clients()));
+                        client,
+                        connectionAuthorizer == null ? null : connectionAuthorizer.dialer(null),
+                        running.clients()));
     }
 
     @Override

@@ -15,15 +15,18 @@ import java.util.function.Supplier;
  */
 public final class SecurityStatus {
 
-    private final Supplier<Optional<ConnectionAuthorizer>> gatekeeper;
+    private final Supplier<Optional<ConnectionAuthorizer>> connectionAuthorizer;
 
-    SecurityStatus(Supplier<Optional<ConnectionAuthorizer>> gatekeeper) {
-        this.gatekeeper = gatekeeper;
+    SecurityStatus(Supplier<Optional<ConnectionAuthorizer>> connectionAuthorizer) {
+        this.connectionAuthorizer = connectionAuthorizer;
     }
 
     /** How many connections and requests this member has refused for a reason since its start. */
     public long refusals(Reason reason) {
-        return gatekeeper.get().map(one -> one.denials().count(reason)).orElse(0L);
+        return connectionAuthorizer
+                .get()
+                .map(one -> one.denials().count(reason))
+                .orElse(0L);
     }
 
     /** When the certificate in use expires, or an intermediate one if that is earlier. */
@@ -41,7 +44,7 @@ public final class SecurityStatus {
      * After a failed reload, the previous keys and certificates stay in use.
      */
     public Optional<String> reloadFailure() {
-        return gatekeeper.get().flatMap(one -> one.watch().failure());
+        return connectionAuthorizer.get().flatMap(one -> one.watch().failure());
     }
 
     /**
@@ -49,10 +52,13 @@ public final class SecurityStatus {
      * {@link RSocketRaftTransport#unsafeAcceptPlain}.
      */
     public int plainConnections() {
-        return gatekeeper.get().map(ConnectionAuthorizer::plainConnections).orElse(0);
+        return connectionAuthorizer
+                .get()
+                .map(ConnectionAuthorizer::plainConnections)
+                .orElse(0);
     }
 
     private Optional<KeyMaterial> material() {
-        return gatekeeper.get().flatMap(one -> one.watch().loaded());
+        return connectionAuthorizer.get().flatMap(one -> one.watch().loaded());
     }
 }

@@ -64,7 +64,7 @@ public final class RunningTransport {
     private final EventLoops loops;
     private final Connector connector;
     /** Null without TLS. */
-    private final @Nullable ConnectionAuthorizer gatekeeper;
+    private final @Nullable ConnectionAuthorizer connectionAuthorizer;
 
     private final OpenChannels channels = new OpenChannels();
     private final AcceptedConnections acceptedConnections;
@@ -83,7 +83,7 @@ public final class RunningTransport {
         this.payloadBytes = WireFormat.PAYLOAD_BYTES;
         this.loops = loops;
         KeySource tls = settings.security().tls();
-        this.gatekeeper = tls == null ? null : new ConnectionAuthorizer(tls, settings.security(), local);
+        this.connectionAuthorizer = tls == null ? null : new ConnectionAuthorizer(tls, settings.security(), local);
         this.acceptedConnections =
                 new AcceptedConnections(settings.serverLimits().connections());
         this.budget = settings.serverLimits().budget();
@@ -93,7 +93,7 @@ public final class RunningTransport {
 
     /** Starts to listen; if that fails, closes everything and says why. */
     public Mono<Void> open() {
-        Mono<Void> secured = gatekeeper == null ? Mono.empty() : gatekeeper.start();
+        Mono<Void> secured = connectionAuthorizer == null ? Mono.empty() : connectionAuthorizer.start();
         return secured.then(Mono.defer(() -> LibraryVersions.linked(this::listen)))
                 .doOnNext(listener::set)
                 .takeUntilOther(stopping.asMono())
@@ -115,8 +115,8 @@ public final class RunningTransport {
                 .doOnChannelInit((observer, channel, remote) -> {
                     channels.add(channel);
                     acceptedConnections.add(channel, () -> {
-                        if (gatekeeper != null) {
-                            gatekeeper.guard(channel);
+                        if (connectionAuthorizer != null) {
+                            connectionAuthorizer.guard(channel);
                         }
                     });
                 });
@@ -147,9 +147,9 @@ public final class RunningTransport {
         if (!SETUP_MIMES.contains(setup.metadataMimeType()) && !isHostAsClient(setup)) {
             return Mono.error(new RejectedSetupException(LegacyCaller.advice()));
         }
-        return gatekeeper == null
+        return connectionAuthorizer == null
                 ? Mono.just(responder(channel, connection, setup))
-                : gatekeeper.admit(channel, () -> responder(channel, connection, setup));
+                : connectionAuthorizer.admit(channel, () -> responder(channel, connection, setup));
     }
 
     private boolean isHostAsClient(ConnectionSetupPayload setup) {
@@ -165,10 +165,11 @@ public final class RunningTransport {
     private RSocket responder(Channel channel, FrameConnection connection, ConnectionSetupPayload setup) {
         if (ClientRequest.SETUP_MIME.equals(setup.metadataMimeType())) {
             Permissions<Authorizer.Request> permissions =
-                    gatekeeper == null ? Permissions.all() : gatekeeper.client(channel, setup);
+                    connectionAuthorizer == null ? Permissions.all() : connectionAuthorizer.client(channel, setup);
             return clientResponder(connection, permissions);
         }
-        Permissions<NodeId> permissions = gatekeeper == null ? Permissions.all() : gatekeeper.member(channel);
+        Permissions<NodeId> permissions =
+                connectionAuthorizer == null ? Permissions.all() : connectionAuthorizer.member(channel);
         if (isHostAsClient(setup)) {
             acceptedConnections.markMember(channel);
             return clientResponder(connection, Permissions.all());
@@ -183,8 +184,8 @@ public final class RunningTransport {
     }
 
     @Nullable
-    public ConnectionAuthorizer gatekeeper() {
-        return gatekeeper;
+    public ConnectionAuthorizer connectionAuthorizer() {
+        return connectionAuthorizer;
     }
 
     /** On a host, this is the gateway of the catalog. */
@@ -260,7 +261,7 @@ public final class RunningTransport {
 
     private RSocketPeer newPeer(NodeId id, Endpoint first) {
         long seed = local.self().incarnation().drawn() * 31 + id.value().hashCode();
-        TlsDialer dialer = gatekeeper == null ? null : gatekeeper.dialer(id);
+        TlsDialer dialer = connectionAuthorizer == null ? null : connectionAuthorizer.dialer(id);
         return new RSocketPeer(
                 id,
                 local,
@@ -295,8 +296,8 @@ public final class RunningTransport {
     private Mono<Void> closeAll() {
         isClosed = true;
         stopping.tryEmitEmpty();
-        if (gatekeeper != null) {
-            gatekeeper.watch().close();
+        if (connectionAuthorizer != null) {
+            connectionAuthorizer.watch().close();
         }
         Mono<Void> listenerClosed = Mono.defer(() -> {
             DisposableServer channel = listener.get();
