@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.model.EntryBatch;
 import io.github.reactiveraft.api.model.HardState;
+import io.github.reactiveraft.api.model.Recovered;
 import io.github.reactiveraft.api.spi.LogWrite;
 import io.github.reactiveraft.api.spi.NodeTime;
 import io.github.reactiveraft.api.spi.StorageException;
+import io.github.reactiveraft.api.spi.StorageIdentity;
 import io.github.reactiveraft.core.storage.Disk;
 import io.github.reactiveraft.core.storage.internal.journal.HostJournal;
 import io.github.reactiveraft.core.storage.internal.journal.JournalAccess;
@@ -38,7 +40,7 @@ final class JournalHost implements JournalDirectories, NodeTime {
 
     private static final int[] PAYLOADS = {0, 30, 200, 200, 1024};
 
-    final List<Log> logs = List.of(new Log(), new Log(), new Log());
+    final List<Log> logs = List.of(new Log(1), new Log(2), new Log(3));
 
     CrashDisk journals = new CrashDisk();
     long operationCount;
@@ -67,6 +69,17 @@ final class JournalHost implements JournalDirectories, NodeTime {
         private @Nullable FileLogStorage storage;
         private boolean isWriting;
 
+        final StorageIdentity identity;
+
+        Log(long directoryId) {
+            identity = new StorageIdentity(
+                    "shop", "orders", NodeId.of("n1"), StorageModel.IDENTITY.founders(), directoryId, 1024);
+        }
+
+        FileLogStorage storage() {
+            return Objects.requireNonNull(storage);
+        }
+
         FileLogStorage newStorage() {
             Predicate<Runnable> atOnce = task -> {
                 task.run();
@@ -79,7 +92,9 @@ final class JournalHost implements JournalDirectories, NodeTime {
         /** What a start has found counts as acknowledged, because the node builds on it. */
         void open() {
             FileLogStorage opened = newStorage();
-            StorageModel found = StorageModel.in(opened);
+            Recovered recovered = opened.open(identity);
+            assertThat(recovered.isDoubtful()).isFalse();
+            StorageModel found = StorageModel.in(opened, recovered);
             assertThat(possible).contains(found);
             possible = List.of(found);
             storage = opened;
@@ -106,7 +121,7 @@ final class JournalHost implements JournalDirectories, NodeTime {
         }
 
         private void write(List<LogWrite> writes) {
-            FileLogStorage open = Objects.requireNonNull(storage);
+            FileLogStorage open = storage();
             List<StorageModel> after = List.of(possible.get(0).after(writes));
             possible = possible.get(0).during(writes);
             Optional<Mono<Void>> shared = open.tryWrite(writes);

@@ -2,14 +2,30 @@ package io.github.reactiveraft.test.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.reactiveraft.api.model.EntryBatch;
+import io.github.reactiveraft.api.model.EntryId;
 import io.github.reactiveraft.api.model.Recovered;
+import io.github.reactiveraft.api.model.SnapshotAdoption;
+import io.github.reactiveraft.api.model.SnapshotMeta;
 import io.github.reactiveraft.api.spi.LogStorage;
+import io.github.reactiveraft.api.spi.LogWrite;
+import io.github.reactiveraft.api.spi.SnapshotWriter;
+import io.github.reactiveraft.api.spi.StorageException;
 import io.github.reactiveraft.core.storage.DiskFile;
+import io.github.reactiveraft.core.storage.RaftStorage;
+import io.github.reactiveraft.core.storage.StorageInspection;
+import io.github.reactiveraft.core.storage.StorageVerdict;
+import io.github.reactiveraft.core.storage.internal.file.AtomicFile;
 import io.github.reactiveraft.core.storage.internal.file.IdentityFile;
 import io.github.reactiveraft.core.storage.internal.journal.JournalMark;
+import io.github.reactiveraft.core.storage.internal.log.Segment;
+import io.github.reactiveraft.core.storage.internal.log.SegmentHeader;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Collections;
+import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
@@ -181,7 +197,7 @@ class JournalTest {
 
     private static boolean isDoubtful(JournalHost.Log log) {
         LogStorage storage = log.newStorage();
-        Recovered found = storage.open(StorageModel.IDENTITY);
+        Recovered found = storage.open(log.identity);
         if (found.isDoubtful()) {
             assertThat(found.lastKnown().index())
                     .isGreaterThanOrEqualTo(log.possible.get(0).log().lastIndex());
@@ -192,14 +208,13 @@ class JournalTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"deleted", "zeroed", "cut off", "marks damaged"})
-    void lostJournalCountsAsDamageAtEveryStart(String how) throws IOException {
+    @ValueSource(strings = {"zeroed", "cut off", "marks damaged"})
+    void unreadableJournalCountsAsDamageAtEveryStart(String how) throws IOException {
         JournalHost host = busy();
         host.restart(this::cut);
         String name = host.journals.names("").get(0);
         try (DiskFile file = host.journals.open(name, false)) {
             switch (how) {
-                case "deleted" -> host.journals.delete(name);
                 case "zeroed" -> file.write(0, ByteBuffer.allocate(JournalHost.JOURNAL_BYTES));
                 case "cut off" -> file.truncate(512);
                 default -> host.logs.forEach(log -> log.disk.flip(JournalMark.NAME, 30, 1));
@@ -222,5 +237,81 @@ class JournalTest {
     @Test
     void directoryHasAVersionThatEarlierReleasesRefuse() throws IOException {
         assertThat(IdentityFile.read(busy().logs.get(0).disk).version()).isEqualTo(4);
+    }
+
+    @Test
+    void missingJournalIsRefusedUntilItIsBack() throws IOException {
+        JournalHost host = busy();
+        host.restart(this::cut);
+        String name = host.journals.names("").get(0);
+
+        host.journals.rename(name, "aside");
+        assertThatThrownBy(host.logs.get(0)::open)
+                .isInstanceOf(StorageException.class)
+                .hasMessageContaining(name + ", which is missing");
+        host.journals.rename("aside", name);
+
+        host.logs.forEach(JournalHost.Log::open);
+    }
+
+    @Test
+    void deletedMarkLosesNothing() throws IOException {
+        JournalHost host = busy();
+        JournalMark.delete(host.logs.get(0).disk);
+
+        assertSurvivesPowerCut(host);
+    }
+
+    @Test
+    void idleLogNeedsNoJournal() {
+        JournalHost host = busy();
+        host.logs.forEach(log -> log.storage().releaseBuffers());
+        host.journals = new CrashDisk();
+
+        assertSurvivesPowerCut(host);
+    }
+
+    @Test
+    void replayIntoAReusedSegmentLeavesNoTornWrite() throws IOException {
+        int reusedCount = 0;
+        for (int roundCount = 100; roundCount < 125; roundCount++) {
+            JournalHost host = busy();
+            JournalHost.Log log = host.logs.get(0);
+            for (int round = 1; round <= roundCount; round++) {
+                host.round(180);
+                if (round % 15 == 0) {
+                    takeSnapshot(log);
+                }
+            }
+            host.restart(CrashDisk::kill);
+            // Without a host, a simulated directory is searched for its journal.
+            String name = host.journals.names("").get(0);
+            AtomicFile.create(
+                    log.disk,
+                    name,
+                    AtomicFile.read(host.journals, name, JournalHost.JOURNAL_BYTES),
+                    JournalHost.JOURNAL_BYTES);
+
+            StorageInspection found = RaftStorage.on(log.disk).inspect();
+
+            assertThat(found.verdict()).isEqualTo(StorageVerdict.CLEAN);
+            assertThat(found.log().lastEntry().index())
+                    .isEqualTo(log.possible.get(0).log().lastIndex());
+            String last = Collections.max(Segment.inOrder(log.disk.names("")));
+            reusedCount += SegmentHeader.decode(AtomicFile.read(log.disk, last, 4096), last)
+                            .isReused()
+                    ? 1
+                    : 0;
+        }
+        assertThat(reusedCount).isPositive();
+    }
+
+    private static void takeSnapshot(JournalHost.Log log) {
+        EntryId last = new EntryId(1, log.possible.get(0).log().lastIndex());
+        SnapshotMeta meta = new SnapshotMeta(last, 0, log.identity.founders());
+        SnapshotWriter writer = log.storage().snapshots().create(meta);
+        writer.finish();
+        log.storage()
+                .write(List.of(new LogWrite(null, new SnapshotAdoption(meta, last, false), 0, EntryBatch.empty())));
     }
 }

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 
 /** What operators do wrong with hosts, and how they repair it a few seconds later. */
@@ -28,7 +29,7 @@ final class HostMistakes {
         WIPE_HOST,
         WIPE_GROUP,
         LOSE_CATALOG_COPY,
-        LOSE_JOURNAL,
+        MISSING_JOURNAL,
         DAMAGE_JOURNAL,
         SWAP_HOSTS,
         SWAP_GROUPS,
@@ -47,12 +48,7 @@ final class HostMistakes {
     void make() {
         Kind kind = machines.any(List.of(Kind.values()));
         boolean losesData = EnumSet.of(
-                        Kind.WIPE_HOST,
-                        Kind.WIPE_GROUP,
-                        Kind.SWAP_GROUPS,
-                        Kind.OLD_COPY,
-                        Kind.LOSE_JOURNAL,
-                        Kind.DAMAGE_JOURNAL)
+                        Kind.WIPE_HOST, Kind.WIPE_GROUP, Kind.SWAP_GROUPS, Kind.OLD_COPY, Kind.DAMAGE_JOURNAL)
                 .contains(kind);
         SimHost host = losesData ? machines.victim.orElse(null) : machines.any(cluster.hosts());
         if (host != null && isAvailable(host) && make(kind, host)) {
@@ -74,9 +70,8 @@ final class HostMistakes {
             case WIPE_GROUP ->
                 machines.canSpare(cluster.group(group), host) && whileDown(host, () -> directory.wipe(group));
             case LOSE_CATALOG_COPY -> whileDown(host, directory.catalogCopy()::replace);
-            case LOSE_JOURNAL -> spoilJournal(host, directory.journal()::replace);
-            case DAMAGE_JOURNAL ->
-                spoilJournal(host, () -> flipBits(directory.journal().disk()));
+            case MISSING_JOURNAL -> moveJournalAway(host);
+            case DAMAGE_JOURNAL -> damageJournal(host);
             case SWAP_HOSTS -> swapHosts(host, machines.any(cluster.hosts()));
             case SWAP_GROUPS -> swapGroups(host, group, machines.any(directory.groups()));
             case OLD_COPY -> canSpareAll(host) && setBack(host);
@@ -98,13 +93,35 @@ final class HostMistakes {
                 .forEach(name -> disk.flip(name, machines.random.nextLong(disk.size(name)), 1));
     }
 
-    private boolean spoilJournal(SimHost host, Runnable spoil) {
+    /** The replicas that need it refuse to start until it is back. The others get no new one meanwhile. */
+    private boolean moveJournalAway(SimHost host) {
+        SimDisk journal = host.directory().journal();
+        AtomicReference<CrashDisk> aside = new AtomicReference<>(journal.disk());
+        return machines.logs(host).values().stream().anyMatch(HostMistakes::needsJournal)
+                && forAWhile(
+                        List.of(host),
+                        () -> {
+                            machines.logs(host)
+                                    .values()
+                                    .forEach(log -> machines.allowFailure(log, StorageException.Reason.CORRUPT));
+                            aside.set(journal.disk().copy());
+                            journal.replace();
+                            journal.guard(() -> false);
+                        },
+                        () -> {
+                            journal.replaceBy(aside.get());
+                            journal.guard(() -> true);
+                            journal.disk().mend();
+                        });
+    }
+
+    private boolean damageJournal(SimHost host) {
         if (machines.logs(host).values().stream().noneMatch(HostMistakes::needsJournal) || !canSpareAll(host)) {
             return false;
         }
         // After a power cut, damage to the last write could not be told from a torn write.
         machines.crash(host, false);
-        spoil.run();
+        flipBits(host.directory().journal().disk());
         machines.logs(host).forEach((group, disk) -> {
             if (needsJournal(disk)) {
                 group.checks().onDamaged(host.id());

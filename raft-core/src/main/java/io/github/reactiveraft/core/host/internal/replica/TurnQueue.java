@@ -26,6 +26,9 @@ public final class TurnQueue implements Executor {
 
     private static final long MAX_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
 
+    /** No turn waits for a thread whose burst has taken this long. */
+    private static final long BLOCKED_NANOS = 5 * MAX_WAIT_NANOS;
+
     /** After so many turns, or after the longest wait, a thread lets the pool's timers run. */
     private static final int BURST = 64;
 
@@ -35,6 +38,9 @@ public final class TurnQueue implements Executor {
     private final Queue<Turn> turns = new ConcurrentLinkedQueue<>();
     private final AtomicInteger threadCount = new AtomicInteger();
     private final AtomicBoolean isCheckScheduled = new AtomicBoolean();
+
+    /** When each running burst began. */
+    private final Queue<Long> burstStarts = new ConcurrentLinkedQueue<>();
 
     private record Turn(Runnable task, long queuedAt) {}
 
@@ -52,13 +58,24 @@ public final class TurnQueue implements Executor {
 
     /** Makes sure that a thread runs the waiting turns, even if those that run now never return. */
     private void attend() {
-        if (!addThread(1) && maxThreads > 1 && !isCheckScheduled.get() && isCheckScheduled.compareAndSet(false, true)) {
+        if (!addThread(Math.min(maxThreads, 1 + blockedCount()))
+                && maxThreads > 1
+                && !isCheckScheduled.get()
+                && isCheckScheduled.compareAndSet(false, true)) {
             try {
                 pool.schedule(this::check, MAX_WAIT_NANOS, TimeUnit.NANOSECONDS);
             } catch (RejectedExecutionException hostHasEnded) {
                 isCheckScheduled.set(false);
             }
         }
+    }
+
+    private int blockedCount() {
+        int count = 0;
+        for (long start : burstStarts) {
+            count += time.nanos() - start > BLOCKED_NANOS ? 1 : 0;
+        }
+        return count;
     }
 
     private void check() {
@@ -101,11 +118,11 @@ public final class TurnQueue implements Executor {
     private void burst() {
         long start = time.nanos();
         long now = start;
+        burstStarts.add(start);
         for (int done = 0; done < BURST && now - start < MAX_WAIT_NANOS; done++) {
             Turn turn = turns.poll();
             if (turn == null) {
-                removeThread();
-                return;
+                break;
             }
             if (!turns.isEmpty()) {
                 addThreadIfLate(turn, now);
@@ -113,7 +130,12 @@ public final class TurnQueue implements Executor {
             run(turn);
             now = time.nanos();
         }
-        scheduleBurst();
+        burstStarts.remove(start);
+        if (turns.isEmpty()) {
+            removeThread();
+        } else {
+            scheduleBurst();
+        }
     }
 
     private void removeThread() {

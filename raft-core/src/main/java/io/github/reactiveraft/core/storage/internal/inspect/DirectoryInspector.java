@@ -5,6 +5,7 @@ import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.model.EntryId;
 import io.github.reactiveraft.api.model.Era;
 import io.github.reactiveraft.api.model.HardState;
+import io.github.reactiveraft.api.model.Incarnation;
 import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.api.spi.StorageException;
 import io.github.reactiveraft.core.storage.Disk;
@@ -19,6 +20,7 @@ import io.github.reactiveraft.core.storage.internal.file.DivergedFile;
 import io.github.reactiveraft.core.storage.internal.file.FileOwner;
 import io.github.reactiveraft.core.storage.internal.file.ForcedRecoveryFile;
 import io.github.reactiveraft.core.storage.internal.file.HardStateFile;
+import io.github.reactiveraft.core.storage.internal.file.HardStateSlot;
 import io.github.reactiveraft.core.storage.internal.file.IdentityFile;
 import io.github.reactiveraft.core.storage.internal.file.MissingTailFile;
 import io.github.reactiveraft.core.storage.internal.file.ReadOnlyDisk;
@@ -218,10 +220,13 @@ public final class DirectoryInspector implements Closeable {
         IdentityFile identity = identity(names);
         owner = identity == null ? null : identity.owner();
         cluster = identity == null ? null : identity.cluster();
-        HardState state = new HardStateInspector(disk, findings).inspect(names, owner);
+        HardStateSlot slot = new HardStateInspector(disk, findings).inspect(names, owner);
+        HardState state = slot == null ? null : slot.state();
         long term = state == null ? Long.MAX_VALUE : state.term();
         snapshots.read(names, owner);
-        replay = journals.replayFor(disk, names);
+        if (identity != null && slot != null) {
+            readJournal(names, identity, slot.incarnation());
+        }
         log.inspect(names, owner, snapshots.newest(), snapshots.isAnyDamaged(), replay);
         boolean isAlone = identity != null
                 && log.isAlone(identity.owner().node(), snapshots.membership(identity.initialMembers()));
@@ -356,16 +361,26 @@ public final class DirectoryInspector implements Closeable {
                 owner.cluster(), owner.group(), NodeId.of(owner.node()), owner.incarnation(), file.initialMembers());
     }
 
+    private void readJournal(List<String> names, IdentityFile identity, Incarnation start) throws IOException {
+        try {
+            replay = journals.replayFor(disk, names, identity, start);
+        } catch (StorageException refusal) {
+            findings.refuse("", 0, 0, refusal);
+        }
+    }
+
     /** Returns the entry that the log may have reached if the journal cannot complete it, and otherwise none. */
     private EntryId judgeJournal(List<String> names, StorageVerdict verdict, long term) {
         Optional<StorageException> loss = replay.loss(disk, log.framesEnd());
         if (loss.isPresent()) {
-            findings.refuse(verdict, JournalMark.NAME, 0, 0, loss.get());
+            findings.refuse(verdict, "", 0, 0, loss.get());
             return MissingTailFile.endOfTerm(term);
         }
+        if (replay.isTorn()) {
+            findings.note(StorageVerdict.TORN_TAIL, JournalMark.NAME, 0, 0, JournalReplay.TORN);
+        }
         if (names.contains(JournalMark.NAME)) {
-            String what =
-                    "the last entries were read from the host's journal, so copy this directory only together with that";
+            String what = "the last entries are in the host's journal, so copy this directory only together with that";
             findings.note(StorageVerdict.CLEAN, JournalMark.NAME, 0, 0, what);
         }
         return EntryId.NONE;

@@ -1,6 +1,5 @@
 package io.github.reactiveraft.core.storage.internal.inspect;
 
-import io.github.reactiveraft.api.model.HardState;
 import io.github.reactiveraft.api.spi.StorageException;
 import io.github.reactiveraft.api.spi.StorageException.Reason;
 import io.github.reactiveraft.core.storage.Disk;
@@ -33,7 +32,7 @@ final class HardStateInspector {
 
     /** The newest state, or null if no copy is readable. */
     @Nullable
-    HardState inspect(List<String> names, @Nullable FileOwner owner) throws IOException {
+    HardStateSlot inspect(List<String> names, @Nullable FileOwner owner) throws IOException {
         if (!names.contains(NAME)) {
             findings.refuse(StorageVerdict.UNUSABLE, NAME, 0, 0, StorageErrors.corrupt(path, 0, "it is missing"));
             return null;
@@ -68,7 +67,7 @@ final class HardStateInspector {
                         || !ForcedRecoveryFile.isDue(disk, owner, found.state().term()))) {
             findings.supersede(NAME, size, StorageErrors.superseded(disk.locate("")));
         }
-        return found.state();
+        return found;
     }
 
     private void inspectPair(HardStateSlots slots, int first) {

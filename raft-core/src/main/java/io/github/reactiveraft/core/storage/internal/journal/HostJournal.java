@@ -65,9 +65,9 @@ public final class HostJournal {
     /**
      * Lets a log use the journal. If there is no file yet, it creates one in the background, and returns nothing.
      *
-     * @param checkpoint asks the log to sync its segment soon; it must not block
+     * @param checkpoint asks the log to sync its segment soon, and to end its lease; it must not block
      */
-    public Optional<JournalWriter.Lease> lease(Runnable checkpoint) {
+    public Optional<JournalWriter.Lease> lease(long log, Runnable checkpoint) {
         Optional<JournalWriter> writer = current();
         long due = nextCreation.get();
         if (writer.isEmpty()
@@ -75,7 +75,7 @@ public final class HostJournal {
                 && nextCreation.compareAndSet(due, time.nanos() + CREATION_PAUSE.toNanos())) {
             thread.execute(this::create);
         }
-        return writer.flatMap(open -> open.lease(checkpoint));
+        return writer.flatMap(open -> open.lease(log, checkpoint));
     }
 
     private Optional<JournalWriter> current() {
@@ -90,7 +90,7 @@ public final class HostJournal {
             disk.createDirectories("");
             // An application may give each start the same random numbers.
             long id = random.nextLong() ^ time.wallMillis();
-            if (!disk.list("").contains(JournalFile.nameOf(id))) {
+            if (!reader.formerFiles().contains(JournalFile.nameOf(id))) {
                 deleteUnneeded();
                 writers.add(new JournalWriter(new JournalFile(disk, id, storage.journalBytes()), thread, loops));
             }

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 /** Writes batches of records into a file of a fixed length, which it uses as a ring. Its methods block. */
 final class JournalFile {
 
-    static final Pattern NAME = Pattern.compile("journal-[0-9a-f]{16}(\\.tmp)?");
+    static final Pattern NAME = Pattern.compile("journal-([0-9a-f]{16})(\\.tmp)?");
 
     private static final byte[] PADDING = new byte[JournalRecord.HEADER_BYTES];
 
@@ -28,7 +28,7 @@ final class JournalFile {
     private boolean isClosed;
 
     /** What one log wants to have synced. */
-    record Write(int log, EncodedFrames frames, Consumer<Boolean> onEnd) {}
+    record Write(long log, EncodedFrames frames, Consumer<Boolean> onEnd) {}
 
     /** The writes of one sync; see {@link JournalRecord} for the offsets. */
     record Batch(long start, long end, long neededFrom, List<Write> writes) {}
@@ -53,7 +53,7 @@ final class JournalFile {
         return size / 8;
     }
 
-    JournalMark markFor(int log) {
+    JournalMark markFor(long log) {
         return new JournalMark(id, size, log);
     }
 
@@ -75,7 +75,7 @@ final class JournalFile {
                             batch.neededFrom(),
                             write.log(),
                             frames.segment(),
-                            frames.position(),
+                            Math.toIntExact(frames.position()),
                             frames.length(),
                             JournalRecord.checksumOf(frames.bytes().duplicate()))
                     .write(buffer, id)

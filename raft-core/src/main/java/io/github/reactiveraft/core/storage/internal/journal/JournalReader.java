@@ -1,11 +1,17 @@
 package io.github.reactiveraft.core.storage.internal.journal;
 
+import io.github.reactiveraft.api.model.Incarnation;
 import io.github.reactiveraft.api.spi.StorageException;
 import io.github.reactiveraft.core.storage.Disk;
 import io.github.reactiveraft.core.storage.DiskFile;
 import io.github.reactiveraft.core.storage.SystemDisk;
+import io.github.reactiveraft.core.storage.internal.file.AtomicFile;
+import io.github.reactiveraft.core.storage.internal.file.FileOwner;
+import io.github.reactiveraft.core.storage.internal.file.IdentityFile;
 import io.github.reactiveraft.core.storage.internal.log.EncodedFrames;
 import io.github.reactiveraft.core.storage.internal.log.Segment;
+import io.github.reactiveraft.core.storage.internal.log.SegmentReadBuffer;
+import io.github.reactiveraft.core.storage.internal.log.SegmentScan;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
@@ -14,27 +20,44 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import org.jspecify.annotations.Nullable;
 
 /** Finds what the journals in one directory have for a log. It scans each file once, however many logs ask. Blocks. */
 public final class JournalReader {
 
+    private static final int SCAN_BYTES = 256 * 1024;
+
     private final Disk journals;
     private final Map<Long, JournalScan> scans = new TreeMap<>();
+
+    /** The files that were there before this process could create one. */
+    private @Nullable List<String> formerFiles;
 
     public JournalReader(Disk journals) {
         this.journals = journals;
     }
 
-    /** For a replica that is opened without its host, in that host's {@code groups} or {@code import}. */
+    /** For a replica that is opened without its host: in {@code groups}, in a copy of that, or in {@code import}. */
     public static JournalReader beside(Disk replica) {
-        return new JournalReader(
-                replica instanceof SystemDisk ? Disk.in(Path.of(replica.locate("../../groups"))) : replica);
+        if (!(replica instanceof SystemDisk)) {
+            return new JournalReader(replica);
+        }
+        Path parent = Path.of(replica.locate("..")).normalize();
+        return new JournalReader(Disk.in(parent.endsWith("import") ? parent.resolveSibling("groups") : parent));
     }
 
-    /** @param names the files of the log's directory */
-    public JournalReplay replayFor(Disk log, List<String> names) throws IOException {
+    /**
+     * Finds what the log of this directory has written since this start.
+     *
+     * @throws StorageException if its journal is missing. Nothing is changed then, so that it can be put back
+     */
+    public JournalReplay replayFor(Disk log, List<String> names, IdentityFile identity, Incarnation start)
+            throws IOException {
         if (!names.contains(JournalMark.NAME)) {
-            return JournalReplay.NONE;
+            return identity.version() < IdentityFile.JOURNAL
+                    ? JournalReplay.NONE
+                    : withoutMark(log, names, identity.owner(), JournalMark.logOf(start));
         }
         JournalMark mark;
         try {
@@ -43,23 +66,70 @@ public final class JournalReader {
             if (refusal.reason() != StorageException.Reason.CORRUPT) {
                 throw refusal;
             }
-            return JournalReplay.lost("it is unreadable, so the last entries cannot be found in the host's journal");
+            return JournalReplay.lost("its file " + JournalMark.NAME + " is damaged");
         }
-        String path = journals.locate(mark.journalName());
         try (DiskFile file = journals.open(mark.journalName(), false)) {
-            return read(
-                    file,
-                    mark,
-                    Segment.inOrder(names),
-                    "the last entries cannot be read from the host's journal " + path);
+            return withZeros(log, identity.owner(), read(file, mark, Segment.inOrder(names)));
         } catch (NoSuchFileException missing) {
-            return JournalReplay.lost("the last entries are in the host's journal " + path
-                    + ", which is missing: put it there if you still have it");
+            throw JournalReplay.damage(
+                    log,
+                    "they are in the journal " + journals.locate(mark.journalName())
+                            + ", which is missing: put it there if you still have it");
         }
     }
 
-    private JournalReplay read(DiskFile file, JournalMark mark, List<String> segments, String problem)
-            throws IOException {
+    /** Usually the segments have everything. But if somebody has deleted the mark, this saves what can be read. */
+    private JournalReplay withoutMark(Disk log, List<String> names, FileOwner owner, long number) throws IOException {
+        List<EncodedFrames> frames = new ArrayList<>();
+        String segment = "";
+        for (String name : formerFiles()) {
+            Matcher journal = JournalFile.NAME.matcher(name);
+            if (journal.matches() && !name.endsWith(AtomicFile.TEMPORARY)) {
+                try (DiskFile file = journals.open(name, false)) {
+                    JournalMark mark = new JournalMark(
+                            Long.parseUnsignedLong(journal.group(1), 16), Math.toIntExact(file.size()), number);
+                    JournalReplay found = read(file, mark, Segment.inOrder(names));
+                    frames.addAll(found.frames());
+                    segment = found.segment();
+                } catch (NoSuchFileException deleted) {
+                    // No mark has named it.
+                }
+            }
+        }
+        return withZeros(log, owner, new JournalReplay(segment, frames, 0, "", false));
+    }
+
+    /** A host calls this before it creates a journal, because one that is being written cannot be scanned. */
+    synchronized List<String> formerFiles() throws IOException {
+        if (formerFiles == null) {
+            formerFiles = journals.list("");
+        }
+        return formerFiles;
+    }
+
+    /** In a reused segment, zeros must follow the last frame, or the old bytes there look like a torn write. */
+    private static JournalReplay withZeros(Disk log, FileOwner owner, JournalReplay replay) throws IOException {
+        long end = replay.frames().stream()
+                .mapToLong(each -> each.position() + each.length())
+                .max()
+                .orElse(0);
+        if (end == 0) {
+            return replay;
+        }
+        try (Segment last = Segment.open(log, replay.segment(), owner)) {
+            int count = (int) (last.header().blankEnd(end) - end);
+            if (count <= 0
+                    || new SegmentScan(new SegmentReadBuffer(last, SCAN_BYTES), 0).nextHeader(end, last.size())
+                            != null) {
+                return replay;
+            }
+            List<EncodedFrames> all = new ArrayList<>(replay.frames());
+            all.add(new EncodedFrames(last.header().number(), end, ByteBuffer.allocate(count)));
+            return new JournalReplay(replay.segment(), all, replay.end(), replay.problem(), replay.isTorn());
+        }
+    }
+
+    private JournalReplay read(DiskFile file, JournalMark mark, List<String> segments) throws IOException {
         JournalScan scan = scan(file, mark);
         // A segment is synced before the next one begins, so only the last one can lack anything.
         String segment = segments.isEmpty() ? "" : segments.get(segments.size() - 1);
@@ -81,7 +151,12 @@ public final class JournalReader {
             }
         }
         // Unreadable headers may have been of any log, but a later record still says where this one ends.
-        return new JournalReplay(segment, frames, lastOffset < scan.damagedUpTo() ? Long.MAX_VALUE : end, problem);
+        return new JournalReplay(
+                segment,
+                frames,
+                lastOffset < scan.damagedUpTo() ? Long.MAX_VALUE : end,
+                "its last log file or the journal " + journals.locate(mark.journalName()) + " is damaged or incomplete",
+                scan.isTorn());
     }
 
     private static ByteBuffer payload(DiskFile file, JournalMark mark, JournalRecord header) throws IOException {

@@ -10,12 +10,12 @@ import org.jspecify.annotations.Nullable;
  * @param offset how many bytes the journal had taken before; the file is a ring, so this grows beyond its length
  * @param syncedUpTo all records before this offset were synced when this one was written
  * @param neededFrom all records before this offset had been synced in their own segments by then
- * @param log the number in the {@link JournalMark} of the log; 0 in a record that only tells the offsets
+ * @param log see {@link JournalMark#logOf}; 0 in a record that only tells the offsets
  * @param segment the number of the segment
  * @param position where the payload belongs in the segment
  */
 record JournalRecord(
-        long offset, long syncedUpTo, long neededFrom, int log, long segment, long position, int length, int checksum) {
+        long offset, long syncedUpTo, long neededFrom, long log, long segment, int position, int length, int checksum) {
 
     /** Records begin at multiples of this, so a header never lies in two sectors, or at both ends of the file. */
     static final int HEADER_BYTES = 64;
@@ -49,9 +49,9 @@ record JournalRecord(
                 in.getLong(),
                 in.getLong(),
                 in.getLong(),
+                in.getLong(),
+                in.getLong(),
                 in.getInt(),
-                in.getLong(),
-                in.getLong(),
                 in.getInt(),
                 in.getInt());
     }
@@ -59,7 +59,7 @@ record JournalRecord(
     ByteBuffer write(ByteBuffer out, long journalId) {
         int start = out.position();
         out.putLong(journalId).putLong(offset).putLong(syncedUpTo).putLong(neededFrom);
-        out.putInt(log).putLong(segment).putLong(position).putInt(length).putInt(checksum);
+        out.putLong(log).putLong(segment).putInt(position).putInt(length).putInt(checksum);
         return out.putInt(checksumOf(out.slice(start, CHECKED_BYTES)));
     }
 

@@ -5,7 +5,6 @@ import io.github.reactiveraft.core.storage.Disk;
 import io.github.reactiveraft.core.storage.DiskFile;
 import io.github.reactiveraft.core.storage.ForwardingDisk;
 import io.github.reactiveraft.core.storage.ForwardingFile;
-import io.github.reactiveraft.core.storage.internal.file.StorageErrors;
 import io.github.reactiveraft.core.storage.internal.log.EncodedFrames;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -14,24 +13,34 @@ import java.util.Optional;
 
 /**
  * What a journal has for the last segment of one log. A replay can be repeated, because a log never overwrites a frame
- * while its mark exists.
+ * before its next start.
  *
  * @param end the segment's valid frames must reach this position afterwards; {@link Long#MAX_VALUE} if it is unknown
  * @param problem what to say if they do not
+ * @param isTorn whether the last write of the journal may be incomplete
  */
-public record JournalReplay(String segment, List<EncodedFrames> frames, long end, String problem) {
+public record JournalReplay(String segment, List<EncodedFrames> frames, long end, String problem, boolean isTorn) {
 
-    public static final JournalReplay NONE = new JournalReplay("", List.of(), 0, "");
+    public static final JournalReplay NONE = new JournalReplay("", List.of(), 0, "", false);
+
+    public static final String TORN =
+            "the journal of the host ends in a write that may be torn; what is missing of it counts as never acknowledged";
 
     static JournalReplay lost(String problem) {
-        return new JournalReplay("", List.of(), Long.MAX_VALUE, problem);
+        return new JournalReplay("", List.of(), Long.MAX_VALUE, problem, false);
     }
 
     /** Says why acknowledged entries may be lost, if the valid frames of the last segment end at this position. */
     public Optional<StorageException> loss(Disk log, long framesEnd) {
-        return framesEnd >= end
-                ? Optional.empty()
-                : Optional.of(StorageErrors.corrupt(log.locate(JournalMark.NAME), 0, problem));
+        return framesEnd >= end ? Optional.empty() : Optional.of(damage(log, problem));
+    }
+
+    static StorageException damage(Disk log, String problem) {
+        return new StorageException(
+                StorageException.Reason.CORRUPT,
+                log.locate("") + " may lack acknowledged entries, because " + problem
+                        + ". See 'Repair a failed or damaged replica' in docs/operate/hosts.md",
+                null);
     }
 
     /** Makes the frames durable in the segment. */

@@ -15,19 +15,20 @@ import java.util.TreeMap;
  *
  * @param syncedUpTo records from this offset on may be torn, and then were never acknowledged
  * @param damagedUpTo the end of the last needed part in which headers are unreadable; 0 if there is none
+ * @param isTorn whether the record is missing that follows the last sync
  * @param byLog the records of each log, in the order in which they were written
  */
-record JournalScan(long syncedUpTo, long damagedUpTo, Map<Integer, List<JournalRecord>> byLog) {
+record JournalScan(long syncedUpTo, long damagedUpTo, boolean isTorn, Map<Long, List<JournalRecord>> byLog) {
 
     private static final int CHUNK_BYTES = 256 * 1024;
 
     static JournalScan of(DiskFile file, JournalMark mark) throws IOException {
         List<JournalRecord> records = headers(file, mark);
-        Map<Integer, List<JournalRecord>> byLog = new TreeMap<>();
+        Map<Long, List<JournalRecord>> byLog = new TreeMap<>();
         records.forEach(each ->
                 byLog.computeIfAbsent(each.log(), log -> new ArrayList<>()).add(each));
         if (records.isEmpty() || file.size() != mark.journalBytes()) {
-            return new JournalScan(0, Long.MAX_VALUE, byLog);
+            return new JournalScan(0, Long.MAX_VALUE, false, byLog);
         }
         JournalRecord newest = records.get(records.size() - 1);
         long expected = newest.neededFrom();
@@ -37,7 +38,7 @@ record JournalScan(long syncedUpTo, long damagedUpTo, Map<Integer, List<JournalR
             damagedUpTo = offset > expected ? offset : damagedUpTo;
             expected = Math.max(expected, each.end());
         }
-        return new JournalScan(newest.syncedUpTo(), damagedUpTo, byLog);
+        return new JournalScan(newest.syncedUpTo(), damagedUpTo, newest.length() > 0, byLog);
     }
 
     private static List<JournalRecord> headers(DiskFile file, JournalMark mark) throws IOException {

@@ -39,7 +39,6 @@ public final class JournalWriter {
     private List<JournalFile.Write> waiting = new ArrayList<>();
     private long waitingFrom;
     private long end;
-    private int leaseCount;
     private boolean isWriting;
     private volatile boolean isRetired;
 
@@ -64,11 +63,6 @@ public final class JournalWriter {
 
         public JournalMark mark() {
             return mark;
-        }
-
-        /** Whether the journal takes no more writes, so that the log should give up this lease. */
-        public boolean isRetired() {
-            return isRetired;
         }
 
         /** A busy log makes its next write a checkpoint when this is true, and so never has to be asked for one. */
@@ -108,11 +102,11 @@ public final class JournalWriter {
         }
     }
 
-    synchronized Optional<Lease> lease(Runnable checkpoint) {
+    synchronized Optional<Lease> lease(long log, Runnable checkpoint) {
         if (isRetired) {
             return Optional.empty();
         }
-        Lease lease = new Lease(file.markFor(++leaseCount), checkpoint);
+        Lease lease = new Lease(file.markFor(log), checkpoint);
         leases.add(lease);
         return Optional.of(lease);
     }

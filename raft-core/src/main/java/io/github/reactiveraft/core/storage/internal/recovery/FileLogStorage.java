@@ -30,6 +30,7 @@ import io.github.reactiveraft.core.storage.internal.file.IdentityFile;
 import io.github.reactiveraft.core.storage.internal.file.MissingTailFile;
 import io.github.reactiveraft.core.storage.internal.file.StorageErrors;
 import io.github.reactiveraft.core.storage.internal.journal.JournalAccess;
+import io.github.reactiveraft.core.storage.internal.journal.JournalMark;
 import io.github.reactiveraft.core.storage.internal.journal.JournalReader;
 import io.github.reactiveraft.core.storage.internal.log.SegmentSizes;
 import java.io.Closeable;
@@ -37,6 +38,7 @@ import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -122,11 +124,21 @@ public final class FileLogStorage implements LogStorage, WatchedDirectory, Journ
         ForcedRecoveryWriter era = ForcedRecoveryWriter.read(disk, found);
         JournalReader journals =
                 access == null ? JournalReader.beside(disk) : access.journal().reader();
-        OpenLog recovering = new OpenLog(disk, found, identity, sizes, journals.replayFor(disk, names));
+        OpenLog recovering = new OpenLog(
+                disk,
+                found,
+                identity,
+                sizes,
+                journals.replayFor(disk, names, found.identity(), found.state().incarnation()));
         log = recovering;
         JournalAccess given = access;
         if (given != null) {
-            journal = new JournalUse(disk, recovering, given, () -> given.io().execute(this::checkpoint));
+            journal = new JournalUse(
+                    disk,
+                    recovering,
+                    JournalMark.logOf(found.state().incarnation()),
+                    given,
+                    () -> given.io().execute(this::checkpoint));
         }
         return era.begin(recovering);
     }
@@ -179,12 +191,18 @@ public final class FileLogStorage implements LogStorage, WatchedDirectory, Journ
         }
     }
 
-    /** Syncs the segment because the journal asks for it. Nobody waits for this, so the next call reports a failure. */
+    /**
+     * Makes the log independent of the journal, because it has become quiet or the journal is retired. Nobody waits for
+     * this, so the next call reports a failure.
+     */
     private void checkpoint() {
         JournalUse use = journal;
         if (use != null && !failed) {
             try {
-                prepareAhead();
+                change(() -> {
+                    Objects.requireNonNull(log).prepareAhead();
+                    use.leave();
+                });
             } catch (StorageException failure) {
                 LOG.error("{} cannot be synced, so its replica stops when it is next used", directory(), failure);
                 checkpointFailure = failure;
@@ -217,6 +235,7 @@ public final class FileLogStorage implements LogStorage, WatchedDirectory, Journ
     @Override
     public void releaseBuffers() {
         if (log != null) {
+            checkpoint();
             log.releaseBuffers();
         }
     }

@@ -24,14 +24,16 @@ final class JournalUse {
 
     private final Disk disk;
     private final OpenLog log;
+    private final long number;
     private final JournalAccess access;
     private final Runnable checkpoint;
 
     private JournalWriter.@Nullable Lease lease;
     private int missedCount;
 
-    /** @param checkpoint makes the log sync its segment soon, and then call {@link #onSynced} */
-    JournalUse(Disk disk, OpenLog log, JournalAccess access, Runnable checkpoint) {
+    /** @param checkpoint makes the log sync its segment soon, and then call {@link #leave} */
+    JournalUse(Disk disk, OpenLog log, long number, JournalAccess access, Runnable checkpoint) {
+        this.number = number;
         this.disk = disk;
         this.log = log;
         this.access = access;
@@ -52,23 +54,20 @@ final class JournalUse {
         return frames != null;
     }
 
-    /** The segments have everything now, so this is the moment to join or to leave. */
+    /** The segments have everything now, so this is the moment to join. */
     void onSynced() throws IOException {
         if (lease != null) {
             lease.onCheckpoint();
-            if (lease.isRetired()) {
-                leave();
-            }
+
         } else if (missedCount == WRITES_BEFORE_JOINING) {
             join();
         }
     }
 
     private void join() throws IOException {
-        JournalWriter.Lease granted = access.journal().lease(checkpoint).orElse(null);
+        JournalWriter.Lease granted = access.journal().lease(number, checkpoint).orElse(null);
         if (granted != null) {
             lease = granted;
-            missedCount = 0;
             try {
                 log.identityFile().replace(log.identityFile().file().atLeast(IdentityFile.JOURNAL));
                 granted.mark().create(disk);
@@ -87,6 +86,7 @@ final class JournalUse {
 
     /** Call only when the segments have everything. */
     void leave() throws IOException {
+        missedCount = 0;
         JournalWriter.Lease held = lease;
         if (held != null) {
             JournalMark.delete(disk);

@@ -77,6 +77,9 @@ final class LogRecovery {
         // Comes first, because later steps may need the space.
         deleteTemporary();
         report.dropTornTail();
+        if (replay.isTorn()) {
+            report.tornJournal(disk.locate(""));
+        }
         makeDurable(end);
         if (files.names().contains(JournalMark.NAME)) {
             JournalMark.delete(disk);
@@ -120,7 +123,7 @@ final class LogRecovery {
         candidates.add(MissingTailFile.read(disk, files.names(), term));
         candidates.add(scan.log().lastKnown(term));
         replay.loss(disk, scan.framesEnd()).ifPresent(why -> {
-            report.damaged(disk.locate(JournalMark.NAME), why);
+            report.damaged(disk.locate(""), why);
             candidates.add(MissingTailFile.endOfTerm(term));
         });
         for (Map.Entry<EntryId, StorageException> each :

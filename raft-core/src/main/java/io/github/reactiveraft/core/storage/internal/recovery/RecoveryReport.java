@@ -4,6 +4,7 @@ import io.github.reactiveraft.api.model.EntryId;
 import io.github.reactiveraft.api.spi.StorageException;
 import io.github.reactiveraft.core.storage.internal.file.AtomicFile;
 import io.github.reactiveraft.core.storage.internal.file.StorageErrors;
+import io.github.reactiveraft.core.storage.internal.journal.JournalReplay;
 import io.github.reactiveraft.core.storage.internal.log.Segment;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
@@ -80,5 +81,9 @@ final class RecoveryReport implements LogScan.Report {
                     tail.from,
                     tail.lastIndex);
         }
+    }
+
+    void tornJournal(String directory) {
+        LOG.warn("Recovered {}: {}", directory, JournalReplay.TORN);
     }
 }
