@@ -57,6 +57,7 @@ import reactor.netty.tcp.TcpServer;
 public final class RSocketRaftTransport implements HostTransport {
 
     private final TransportSettings settings;
+    private volatile boolean warmsUp;
     private final AtomicReference<Phase> phase = new AtomicReference<>(new Phase(false, null, null));
 
     /** Listens at most once. Keeps what is running, so that every stop can wait for its end. */
@@ -247,7 +248,7 @@ public final class RSocketRaftTransport implements HostTransport {
 
     @Override
     public Mono<Void> warmUp() {
-        return RequestWarmUp.ONCE;
+        return RequestWarmUp.ONCE.doFirst(() -> warmsUp = true);
     }
 
     @Override
@@ -257,7 +258,7 @@ public final class RSocketRaftTransport implements HostTransport {
             settings.security().check();
             renewIf(now -> now.running != null && now.running.hasNeverListened());
             EventLoops loops = loops(local.self().node());
-            RunningTransport running = new RunningTransport(settings, loops, local, handler);
+            RunningTransport running = new RunningTransport(settings, loops, local, handler, warmsUp);
             Phase before = Objects.requireNonNull(phase.get());
             if (before.isStopped
                     || before.running != null

@@ -31,6 +31,7 @@ final class BatchSender {
         if (items.size() == 1) {
             return sendAlone(items.get(0));
         }
+        calls.onBatch(route);
         List<BatchItem> batch = items.stream().map(RequestBatcher.Item::request).toList();
         return calls.ask(
                         route,

@@ -8,6 +8,7 @@ import io.github.reactiveraft.transport.rsocket.internal.connection.Endpoint;
 import io.github.reactiveraft.transport.rsocket.internal.connection.EventLoops;
 import io.github.reactiveraft.transport.rsocket.internal.connection.MonotonicClock;
 import io.github.reactiveraft.transport.rsocket.internal.connection.OpenChannels;
+import io.github.reactiveraft.transport.rsocket.internal.connection.PeakWarmUp;
 import io.github.reactiveraft.transport.rsocket.internal.connection.PeerLink;
 import io.github.reactiveraft.transport.rsocket.internal.tls.TlsDialer;
 import io.github.reactiveraft.transport.rsocket.internal.wire.ClientRequest;
@@ -53,6 +54,7 @@ public final class ClientConnections {
     private final @Nullable SameClusterCheck hostCheck;
 
     private final EventLoops loops = EventLoops.shared();
+    private final PeakWarmUp warmUp = new PeakWarmUp(loops.scheduler(), true);
     private final OpenChannels channels = new OpenChannels();
     private final Map<Endpoint, PeerLink> links = new ConcurrentHashMap<>();
     private final AtomicInteger busyGroupCount = new AtomicInteger();
@@ -238,5 +240,9 @@ public final class ClientConnections {
             started.tryEmitEmpty();
             return channels.close().then(loops.disposeLater()).onErrorComplete();
         });
+    }
+
+    PeakWarmUp warmUp() {
+        return warmUp;
     }
 }

@@ -1,6 +1,7 @@
 package io.github.reactiveraft.transport.rsocket.internal.client;
 
 import io.github.reactiveraft.api.model.Bytes;
+import io.github.reactiveraft.api.model.Ticket;
 import io.github.reactiveraft.api.spi.BatchItem;
 import io.github.reactiveraft.transport.rsocket.internal.wire.Batch;
 import io.github.reactiveraft.transport.rsocket.internal.wire.ClientErrors;
@@ -18,6 +19,7 @@ import reactor.core.CoreSubscriber;
 import reactor.core.Disposable;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Operators;
+import reactor.core.publisher.Sinks;
 
 /**
  * Combines requests into batches. While fewer than {@link #MAX_IN_FLIGHT} requests are in flight, each one is sent at
@@ -235,5 +237,21 @@ final class RequestBatcher {
         if (isSender) {
             sendAll();
         }
+    }
+
+    /** Fills and encodes batches of the largest size, which go nowhere; see ADR 0036. */
+    static void warmUp() {
+        Sinks.Empty<Void> answered = Sinks.empty();
+        RequestBatcher batcher = new RequestBatcher((self, items) -> {
+            Batch.encode(items.stream().map(Item::request).toList()).release();
+            return answered.asMono();
+        });
+        for (int bytes : new int[] {1, 512}) {
+            Mono<Bytes> request = batcher.send(new BatchItem(new Ticket(1, 1, 0), Bytes.of(new byte[bytes])));
+            for (int count = 0; count < 2 * Batch.MAX_COUNT; count++) {
+                request.subscribe();
+            }
+        }
+        answered.tryEmitEmpty();
     }
 }

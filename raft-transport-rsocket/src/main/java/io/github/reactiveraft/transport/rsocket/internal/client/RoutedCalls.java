@@ -65,4 +65,16 @@ final class RoutedCalls {
             payload.release();
         }
     }
+
+    /** Counts a batch towards the warm-up, whose failures say nothing about the member. */
+    void onBatch(CallRouter route) {
+        boolean hasBegun = links.connections()
+                .warmUp()
+                .onRequest(padding -> ask(
+                        CallRouter.to(route.target().endpoint()),
+                        ClientRequest.of(ClientRequest.Operation.IDENTITY, padding)));
+        if (hasBegun) {
+            RequestBatcher.warmUp();
+        }
+    }
 }

@@ -10,6 +10,7 @@ import io.github.reactiveraft.api.spi.PeerReply;
 import io.github.reactiveraft.api.spi.RaftPeer;
 import io.github.reactiveraft.transport.rsocket.internal.connection.DeniedConnection;
 import io.github.reactiveraft.transport.rsocket.internal.connection.Endpoint;
+import io.github.reactiveraft.transport.rsocket.internal.connection.PeakWarmUp;
 import io.github.reactiveraft.transport.rsocket.internal.connection.PeerLink;
 import io.github.reactiveraft.transport.rsocket.internal.wire.FrameFieldReader;
 import io.github.reactiveraft.transport.rsocket.internal.wire.MalformedFrameException;
@@ -38,6 +39,10 @@ final class RSocketPeer implements RaftPeer {
             Refused.Reason.TARGET,
             Refused.Reason.MALFORMED);
 
+    /** The type of the message that a node answers without reading its payload. */
+    private static final int PING = 7;
+
+    private final PeakWarmUp warmUp;
     private final NodeId id;
     private final LocalNode local;
     private final byte[] header;
@@ -45,7 +50,8 @@ final class RSocketPeer implements RaftPeer {
     /** Whether certificates prove who answers, so that no answer may name another node. */
     private final boolean isCertified;
 
-    RSocketPeer(NodeId id, LocalNode local, boolean isCertified, PeerAddresses addresses) {
+    RSocketPeer(NodeId id, LocalNode local, boolean isCertified, PeerAddresses addresses, PeakWarmUp warmUp) {
+        this.warmUp = warmUp;
         this.isCertified = isCertified;
         this.id = id;
         this.local = local;
@@ -55,7 +61,7 @@ final class RSocketPeer implements RaftPeer {
 
     /** The same connection for another replica of this host. */
     RSocketPeer from(LocalNode replica) {
-        return new RSocketPeer(id, replica, isCertified, addresses);
+        return new RSocketPeer(id, replica, isCertified, addresses, warmUp);
     }
 
     boolean sharesConnectionWith(RSocketPeer other) {
@@ -80,6 +86,10 @@ final class RSocketPeer implements RaftPeer {
     @Override
     public Mono<PeerReply> call(RaftRequest request) {
         return Mono.defer(() -> {
+            if (request instanceof RaftRequest.AppendEntries append
+                    && !append.entries().isEmpty()) {
+                warmUp.onRequest(padding -> send(new PeerMessage(PING, padding)));
+            }
             String problem = RequestCodec.sizeProblem(request, local);
             return problem == null
                     ? exchange(() -> RequestCodec.encode(WireFormat.BUFFERS, header, request))

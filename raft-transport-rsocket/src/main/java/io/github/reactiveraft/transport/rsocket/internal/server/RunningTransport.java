@@ -17,6 +17,7 @@ import io.github.reactiveraft.transport.rsocket.internal.connection.FrameConnect
 import io.github.reactiveraft.transport.rsocket.internal.connection.LibraryVersions;
 import io.github.reactiveraft.transport.rsocket.internal.connection.MemoryBudget;
 import io.github.reactiveraft.transport.rsocket.internal.connection.OpenChannels;
+import io.github.reactiveraft.transport.rsocket.internal.connection.PeakWarmUp;
 import io.github.reactiveraft.transport.rsocket.internal.connection.PeerLink;
 import io.github.reactiveraft.transport.rsocket.internal.tls.ConnectionAuthorizer;
 import io.github.reactiveraft.transport.rsocket.internal.tls.KeySource;
@@ -61,6 +62,7 @@ public final class RunningTransport {
     private final RequestHandler handler;
     private final RefusalLog refusals;
     private final int payloadBytes;
+    private final boolean warmsUp;
     private final EventLoops loops;
     private final Connector connector;
     /** Null without TLS. */
@@ -75,7 +77,9 @@ public final class RunningTransport {
     private final Mono<Void> closed = Mono.defer(this::closeAll).cache();
     private volatile boolean isClosed;
 
-    public RunningTransport(TransportSettings settings, EventLoops loops, LocalNode local, RequestHandler handler) {
+    public RunningTransport(
+            TransportSettings settings, EventLoops loops, LocalNode local, RequestHandler handler, boolean warmsUp) {
+        this.warmsUp = warmsUp;
         this.settings = settings;
         this.local = local;
         this.handler = handler;
@@ -274,7 +278,8 @@ public final class RunningTransport {
                                 loops.first(),
                                 settings.connectTimeout(),
                                 settings.backoff(),
-                                seed)));
+                                seed)),
+                new PeakWarmUp(loops.scheduler(), warmsUp));
     }
 
     /** The listening address, with the actual port once that is known. */
