@@ -9,7 +9,13 @@ import java.util.SortedSet;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Decides whether a node that has nothing to lose may help to bootstrap a cluster. */
+/**
+ * Decides whether a node that has nothing to lose may help to bootstrap a cluster.
+ *
+ * <p>Without these rules: B and C lose their disks, and start with their list of initial members. They are a majority,
+ * so they bootstrap an empty cluster beside A, which has the data. A's handshake prevents that. If A is down, only a
+ * strict bootstrap does.
+ */
 public final class BootstrapRules {
 
     private BootstrapRules() {}

@@ -1,6 +1,7 @@
 package io.github.reactiveraft.core.protocol;
 
 import io.github.reactiveraft.api.Role;
+import io.github.reactiveraft.api.model.EntryId;
 import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.api.model.RaftRequest.TimeoutNow;
 import io.github.reactiveraft.api.model.RaftResponse.Refused;
@@ -16,12 +17,19 @@ final class CandidateRules {
     private final RoleTransitions roles;
     private final PeerIdentities identities;
     private final FollowerRules follower;
+    private final ClusterIdRules bindings;
 
-    CandidateRules(NodeState state, RoleTransitions roles, PeerIdentities identities, FollowerRules follower) {
+    CandidateRules(
+            NodeState state,
+            RoleTransitions roles,
+            PeerIdentities identities,
+            FollowerRules follower,
+            ClusterIdRules bindings) {
         this.follower = follower;
         this.state = state;
         this.roles = roles;
         this.identities = identities;
+        this.bindings = bindings;
     }
 
     /**
@@ -32,22 +40,74 @@ final class CandidateRules {
         if (!state.isCurrent(event.epoch()) || state.role() == Role.LEADER) {
             return;
         }
-        if (event.mayStartElection()
-                && !state.isRecovering()
-                && BootstrapRules.obstacle(state.view()) == null
-                && mayLead()) {
+        if (event.mayStartElection() && isElectable()) {
             roles.becomePreCandidate();
         } else {
             state.knownLeader().forget();
         }
     }
 
-    /** A node counts itself by its name. So it must not lead while that name votes with another directory, or none. */
+    /**
+     * A node that has lost entries must not vote for itself, because it would deny that vote to an equal log.
+     *
+     * <p>Otherwise: A commits 1/5 with B, and damage removes it from B's log. C never had the entry, so it elects B,
+     * which overwrites 1/5.
+     */
+    private boolean isElectable() {
+        return !state.isRecovering() && bindings.allowsElection() && mayLead();
+    }
+
+    /**
+     * A node counts itself by its name. So it must not lead while that name votes with another directory, or none.
+     *
+     * <p>Otherwise: C's directory is replaced, and the old one is started again. The old C wins a term with its own
+     * vote and A's, while B wins the same term with the vote of the new C.
+     */
     private boolean mayLead() {
         Membership now = state.membership();
         return now.hasVoter(state.self())
                 ? state.votesIn(now)
                 : state.memberships().mayLead(state::votesIn, state.commitment().knownIndex());
+    }
+
+    /** Recounts a round. An answer with a later term ends the candidacy, even if it belongs to an earlier round. */
+    void onBallotClosed(BallotClosed event) {
+        long highestTerm = 0;
+        VoteTally tally = VoteTally.of(state.quorum(), state.self());
+        for (Ballot ballot : event.ballots()) {
+            if (identities.recognise(ballot.from())) {
+                highestTerm = Math.max(highestTerm, ballot.term());
+                tally = tally.with(ballot.from().node(), isValidVote(ballot));
+            }
+        }
+        if (highestTerm > state.term()) {
+            roles.becomeFollower(highestTerm);
+        } else if (state.isCurrent(event.epoch()) && tally.isWon() && bindings.allowsWinning()) {
+            advance();
+        }
+    }
+
+    /**
+     * A vote counts only in the term in which it was granted.
+     *
+     * <p>Otherwise: B votes for A in term 2, and the answer is delayed. In term 3, B elects C. A has started an
+     * election in term 3 too, counts the old vote, and becomes a second leader.
+     */
+    private boolean isValidVote(Ballot ballot) {
+        if (state.role() == Role.CANDIDATE) {
+            return ballot.isGranted() && ballot.term() == state.term() && identities.countsTowardsQuorum(ballot.from());
+        }
+        // A pre-vote is no promise. So it counts from a voter of any term up to this one, and even if the voter's
+        // incarnation is not on disk here. (A later term has ended the round already.)
+        return ballot.isGranted();
+    }
+
+    private void advance() {
+        if (state.role() == Role.PRE_CANDIDATE) {
+            roles.becomeCandidate();
+        } else if (state.role() == Role.CANDIDATE) {
+            roles.becomeLeader();
+        }
     }
 
     /**
@@ -59,10 +119,7 @@ final class CandidateRules {
         Refused refusal = follower.refusal(event.from(), request.leader(), request.term());
         if (follower.follows(event.rpcId(), event.from(), refusal, request.term(), request.leader())) {
             long term = state.term();
-            boolean isAble = !state.isRecovering()
-                    && state.votesIn(state.membership())
-                    && state.isTermDurable()
-                    && state.log().lastEntry().compareTo(request.lastEntry()) >= 0;
+            boolean isAble = canTakeOver(request.lastEntry());
             if (isAble) {
                 roles.becomeCandidate();
                 state.roleState().markHandover();
@@ -71,43 +128,10 @@ final class CandidateRules {
         }
     }
 
-    /** Recounts a round. An answer with a later term ends the candidacy, even if it belongs to an earlier round. */
-    void onBallotClosed(BallotClosed event) {
-        long highestTerm = 0;
-        VoteTally tally = VoteTally.of(state.quorum(), state.self());
-        for (Ballot ballot : event.ballots()) {
-            if (identities.recognise(ballot.from())) {
-                highestTerm = Math.max(highestTerm, ballot.term());
-                tally = tally.with(ballot.from().node(), counts(ballot));
-            }
-        }
-        if (highestTerm > state.term()) {
-            roles.becomeFollower(highestTerm);
-        } else if (state.isCurrent(event.epoch()) && tally.isWon() && mayGoOn()) {
-            advance();
-        }
-    }
-
-    private boolean counts(Ballot ballot) {
-        if (state.role() == Role.CANDIDATE) {
-            return ballot.isGranted() && ballot.term() == state.term() && identities.counts(ballot.from());
-        }
-        // A pre-vote is no promise. So it counts from a voter of any term up to this one, and even if the voter's
-        // incarnation is not on disk here. (A later term has ended the round already.)
-        return ballot.isGranted();
-    }
-
-    /** A node that was empty when it began may have heard of a cluster since, or have been bound to one. */
-    private boolean mayGoOn() {
-        boolean isBoundWithoutLog = state.binding().hasId() && state.log().lastIndex() == 0;
-        return !isBoundWithoutLog && BootstrapRules.obstacle(state.view()) == null;
-    }
-
-    private void advance() {
-        if (state.role() == Role.PRE_CANDIDATE) {
-            roles.becomeCandidate();
-        } else if (state.role() == Role.CANDIDATE) {
-            roles.becomeLeader();
-        }
+    /** The reasons of {@link #isElectable} and {@link #mayLead} hold for a successor too. */
+    private boolean canTakeOver(EntryId lastOfLeader) {
+        boolean isIntactVoter = !state.isRecovering() && state.votesIn(state.membership());
+        boolean hasWholeLog = state.log().lastEntry().compareTo(lastOfLeader) >= 0;
+        return isIntactVoter && hasWholeLog && state.isTermDurable();
     }
 }

@@ -67,7 +67,12 @@ public record ClusterBindingState(
         return new ClusterBindingState(directory, options, stage, cluster, entryIndex, latest);
     }
 
-    /** Follows a change of the log: the removal of everything from an index on, unless that is 0, and new entries. */
+    /**
+     * Follows a change of the log: the removal of everything from an index on, unless that is 0, and new entries.
+     *
+     * <p>If the id outlived its entry: A proposes an id, and the next leader B truncates that entry. A leads again, and
+     * binds itself to an id that no log has.
+     */
     ClusterBindingState after(long truncateFrom, EntryBatch entries) {
         if (stage != Stage.UNBOUND) {
             return this;
@@ -104,13 +109,15 @@ public record ClusterBindingState(
     /**
      * The check that every request passes first: why a sender's messages must change nothing here, or null if it
      * belongs to the same cluster.
+     *
+     * <p>Without it: two clusters have members of the same names, and the leader A of one calls B of the other. Both
+     * logs have an entry 1/5, so B appends A's entries after commands that A has never seen.
      */
     public @Nullable Refused refusal(Sender from, Membership members) {
         Handshake told = handshakes.of(from);
-        if (told != null && cluster != null && isBound() && told.isBoundTo(cluster)) {
-            return null;
-        }
-        if (stage == Stage.UNBOUND && (told == null ? !needsHandshakes() : !told.isBound())) {
+        boolean isOfSameCluster = told != null && cluster != null && told.isBoundTo(cluster);
+        boolean isSenderUnbound = told == null ? !needsHandshakes() : !told.isBound();
+        if ((isBound() && isOfSameCluster) || (stage == Stage.UNBOUND && isSenderUnbound)) {
             return null;
         }
         if (told != null && told.isBound() && isBound()) {
@@ -125,7 +132,12 @@ public record ClusterBindingState(
         return response instanceof Refused refused && refused.message().equals(HANDSHAKE_FIRST);
     }
 
-    /** Whether this very node votes in a membership. It may come across a former voter of its name in the log. */
+    /**
+     * Whether this very node votes in a membership. It may come across a former voter of its name in the log.
+     *
+     * <p>If the name were enough: A was once the only voter, and is later re-added with an empty disk. While it catches
+     * up, its log ends with that old membership, so it elects itself.
+     */
     boolean votesIn(Membership membership, NodeId self, boolean isInitialMember) {
         long named = membership.dataOf(self);
         return membership.hasVoter(self) && (named == 0 ? isInitialMember && !hasId() : named == directory);

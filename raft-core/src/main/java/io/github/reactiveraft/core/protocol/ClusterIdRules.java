@@ -3,10 +3,15 @@ package io.github.reactiveraft.core.protocol;
 import io.github.reactiveraft.api.ClusterIdentity;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.model.EntryBatch;
+import io.github.reactiveraft.api.model.EntryId;
 import io.github.reactiveraft.api.model.Incarnation;
 import io.github.reactiveraft.api.model.Member;
 import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.api.model.Proposal;
+import io.github.reactiveraft.api.model.RaftRequest.AppendEntries;
+import io.github.reactiveraft.api.model.RaftResponse;
+import io.github.reactiveraft.api.model.RaftResponse.AppendRejected;
+import io.github.reactiveraft.api.model.RaftResponse.Appended;
 import io.github.reactiveraft.api.model.Sender;
 import io.github.reactiveraft.core.protocol.ClusterBindingState.Stage;
 import io.github.reactiveraft.core.protocol.Event.HandshakeReceived;
@@ -47,14 +52,21 @@ final class ClusterIdRules {
         }
         state.bind(binding.with(binding.handshakes().with(from, told, state.membership())));
         identities.meet(from);
-        ClusterIdentity cluster = told.cluster();
+        boolean canBind = binding.stage() == Stage.UNBOUND && binding.options().supportedLevel() > 0;
+        return told.isBound() && canBind && belongsToClusterOf(from, told) ? told.cluster() : null;
+    }
+
+    /**
+     * A node joins only a cluster that its own log proposes, or whose membership names its directory.
+     *
+     * <p>Otherwise: C is empty and waits for A and B. X belongs to another cluster, and calls C's address by mistake. C
+     * binds itself to X's cluster, and refuses A and B for good.
+     */
+    private boolean belongsToClusterOf(Sender from, Handshake told) {
+        ClusterBindingState binding = state.binding();
+        boolean isProposedHere = Objects.equals(told.cluster(), binding.cluster());
         boolean isNamed = told.receiver().directory() == binding.directory();
-        boolean isAdmitted = told.isBound()
-                && binding.stage() == Stage.UNBOUND
-                && binding.options().supportedLevel() > 0
-                && (Objects.equals(cluster, binding.cluster())
-                        || (isNamed && (state.view().isEmpty() || knows(from))));
-        return isAdmitted ? cluster : null;
+        return isProposedHere || (isNamed && (state.view().isEmpty() || knows(from)));
     }
 
     /**
@@ -79,7 +91,53 @@ final class ClusterIdRules {
                 && !Objects.equals(cluster, binding.cluster());
     }
 
-    /** Binds this node. If it has the entries of another bootstrap, it must be a follower, and first removes them. */
+    /**
+     * Handles a request that may belong to another bootstrap than this node's log does, and returns the answer. Returns
+     * null if the ordinary rules apply. Only the first entry itself tells two bootstraps apart. A handshake may be
+     * delayed, so it is only a reason to ask for that entry.
+     *
+     * <p>If terms were compared: A bootstraps in term 1 with B's vote. B loses its disk, and elects C in term 1 too. A
+     * and C now have different entries 1/1, and A later acknowledges C's entry without having it.
+     */
+    @Nullable
+    RaftResponse onAppendInBootstrap(Sender from, AppendEntries request) {
+        boolean mayBeBootstrap =
+                state.binding().stage() == Stage.UNBOUND && state.commitment().knownIndex() == 0;
+        if (!mayBeBootstrap) {
+            return null;
+        }
+        EntryBatch entries = request.entries();
+        RaftResponse fromTheStart = new AppendRejected(state.term(), 0, 0, 1);
+        if (request.previous().index() > 0) {
+            Handshake told = state.binding().handshakes().of(from);
+            return hasOtherBootstrap(told == null ? null : told.cluster()) ? fromTheStart : null;
+        }
+        if (entries.isEmpty()) {
+            return null;
+        }
+        ClusterIdentity cluster = entries.clusterIdentity(1).orElse(null);
+        // With an entry that does not name it, this node could neither lead nor help to elect anybody.
+        if (cluster != null && !isNamedIn(entries)) {
+            return fromTheStart;
+        }
+        if (hasOtherBootstrap(cluster)) {
+            state.replaceLog(1, entries);
+            return new Appended(state.term(), request.verifiedIndex());
+        }
+        return null;
+    }
+
+    private boolean isNamedIn(EntryBatch bootstrap) {
+        Membership members = bootstrap.memberships().getOrDefault(1L, Membership.NONE);
+        return members.dataOf(state.self()) == state.binding().directory();
+    }
+
+    /**
+     * Binds this node. If it has the entries of another bootstrap, it must be a follower, and first removes them.
+     *
+     * <p>If they stayed: C keeps 1/1 of a failed bootstrap, and joins A's cluster, which begins with another 1/1. The
+     * consistency check passes, and C runs with the wrong membership.
+     */
     void begin(ClusterIdentity cluster) {
         boolean isClearing = hasOtherBootstrap(cluster);
         if (state.view().isEmpty() && !Objects.equals(cluster, state.binding().cluster())) {
@@ -96,7 +154,12 @@ final class ClusterIdRules {
         advance(Stage.CLEARING, Stage.WRITING);
     }
 
-    /** What peers have acknowledged before they were bound does not count. */
+    /**
+     * What peers have acknowledged before they were bound does not count.
+     *
+     * <p>Otherwise: A binds itself, and commits with the copy that B acknowledged earlier. B is not bound, so it still
+     * counts as empty, and drops the committed entries for another bootstrap.
+     */
     void onBound() {
         if (advance(Stage.WRITING, Stage.BOUND)) {
             state.commitment().startCounting();
@@ -113,7 +176,12 @@ final class ClusterIdRules {
         return true;
     }
 
-    /** A majority has the leader's log up to an entry of its own term. Returns whether that commits the entry. */
+    /**
+     * A majority has the leader's log up to an entry of its own term. Returns whether that commits the entry.
+     *
+     * <p>If an unbound leader committed: A commits its bootstrap and a command with B. Both still count as empty, so a
+     * later bootstrap by C can replace their logs, and the command is lost.
+     */
     boolean onAgreed(long index) {
         ClusterBindingState binding = state.binding();
         ClusterIdentity cluster = binding.cluster();
@@ -126,6 +194,21 @@ final class ClusterIdRules {
         return false;
     }
 
+    /** Whether this node may start an election, which would bootstrap a cluster if the node is empty. */
+    boolean allowsElection() {
+        return BootstrapRules.obstacle(state.view()) == null;
+    }
+
+    /** A node that was empty when its election began may have heard of a cluster since, or have been bound to one. */
+    boolean allowsWinning() {
+        boolean isBoundWithoutLog = state.binding().hasId() && state.log().lastIndex() == 0;
+        return !isBoundWithoutLog && allowsElection();
+    }
+
+    boolean allowsVoteFor(Sender candidate, EntryId lastEntry) {
+        return BootstrapRules.mayVoteFor(candidate, lastEntry, state.view());
+    }
+
     /** Keeps the offer for the next election. */
     void prepareBootstrap(IdentityOffered event) {
         offer = event;
@@ -135,25 +218,28 @@ final class ClusterIdRules {
     Proposal firstEntry() {
         IdentityOffered offered = offer;
         offer = null;
-        boolean isBootstrap = offered != null
-                && state.log().lastIndex() == 0
-                && mayGetId()
-                && state.binding().handshakes().latest().stream()
-                        .filter(received ->
-                                state.membership().hasMember(received.from().node()))
-                        .allMatch(received -> received.handshake().allowedLevel() > 0);
-        return isBootstrap ? entry(Objects.requireNonNull(offered)) : Proposal.noop();
+        boolean mayBootstrap = state.log().lastIndex() == 0 && mayGetId();
+        return offered != null && mayBootstrap && allKnownMembersAllowId() ? entry(offered) : Proposal.noop();
     }
 
-    /** The entry that gives a running cluster its id; null unless every member allows that. */
+    private boolean allKnownMembersAllowId() {
+        return state.binding().handshakes().latest().stream()
+                .filter(received -> state.membership().hasMember(received.from().node()))
+                .allMatch(received -> received.handshake().allowedLevel() > 0);
+    }
+
+    /**
+     * The entry that gives a running cluster its id; null unless every member allows that.
+     *
+     * <p>Otherwise: A and B switch while C runs a release without handshakes. From then on they refuse all its
+     * messages.
+     */
     @Nullable
     Proposal switchEntry(IdentityOffered offered) {
         Membership now = state.membership();
-        boolean isAllowed = mayGetId()
-                && now.target() == null
-                && !now.isJoint()
-                && now.members().keySet().stream().allMatch(node -> directoryOf(node) != 0);
-        return isAllowed ? entry(offered) : null;
+        boolean isSettled = now.target() == null && !now.isJoint();
+        boolean allAllowIt = now.members().keySet().stream().allMatch(node -> directoryOf(node) != 0);
+        return mayGetId() && isSettled && allAllowIt ? entry(offered) : null;
     }
 
     private boolean mayGetId() {
@@ -180,8 +266,8 @@ final class ClusterIdRules {
         LatestHandshakes handshakes = state.binding().handshakes();
         Handshake told = met == null ? handshakes.of(node, named) : handshakes.of(new Sender(node, met));
         long directory = met == null ? named : met.drawn();
-        return told != null && !told.isBound() && told.allowedLevel() > 0 && (named == 0 || named == directory)
-                ? directory
-                : 0;
+        boolean allowsId = told != null && !told.isBound() && told.allowedLevel() > 0;
+        boolean fitsMembership = named == 0 || named == directory;
+        return allowsId && fitsMembership ? directory : 0;
     }
 }

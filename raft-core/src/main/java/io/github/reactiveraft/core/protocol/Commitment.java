@@ -25,7 +25,12 @@ final class Commitment {
         this.commitIndex = snapshotIndex;
     }
 
-    /** A new leader does not know matchIndex of any peer. */
+    /**
+     * A new leader does not know matchIndex of any peer.
+     *
+     * <p>If it kept them: B acknowledges index 9 to A in term 1, and C truncates A's log in term 2. A leads again, and
+     * counts B for an entry 3/9 that B has never seen.
+     */
     void startCounting() {
         matchIndexes.clear();
     }
@@ -35,7 +40,11 @@ final class Commitment {
         matchIndexes.merge(peer, index, Math::max);
     }
 
-    /** A peer has other data now, which hold nothing of what it had acknowledged. */
+    /**
+     * The peer's disk was replaced, so its earlier acknowledgements no longer count.
+     *
+     * <p>Otherwise: B acknowledges 1/5 and loses its disk. A then commits 1/5 with a copy that is gone.
+     */
     void forget(NodeId peer) {
         matchIndexes.remove(peer);
     }
@@ -54,7 +63,12 @@ final class Commitment {
                 .orElse(null);
     }
 
-    /** The index up to which a majority has the log on disk, the leader's own disk included. */
+    /**
+     * The index up to which a majority has the log on disk, the leader's own disk included.
+     *
+     * <p>If the leader's memory counted: A sends 1/5 while it is still writing it, and commits it when B answers. A
+     * crashes and loses the entry. Then A and C elect a leader without it.
+     */
     long agreed(Quorum quorum, NodeId self, long durableIndex) {
         return quorum.agreedIndex(node -> node.equals(self) ? durableIndex : matchIndexes.getOrDefault(node, 0L));
     }

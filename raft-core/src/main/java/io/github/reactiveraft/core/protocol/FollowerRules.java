@@ -1,11 +1,9 @@
 package io.github.reactiveraft.core.protocol;
 
-import io.github.reactiveraft.api.ClusterIdentity;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.Role;
 import io.github.reactiveraft.api.model.EntryBatch;
 import io.github.reactiveraft.api.model.EntryId;
-import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.api.model.RaftRequest.AppendEntries;
 import io.github.reactiveraft.api.model.RaftResponse;
 import io.github.reactiveraft.api.model.RaftResponse.AppendRejected;
@@ -35,48 +33,21 @@ final class FollowerRules {
         this.identities = identities;
     }
 
-    void onContactLapsed(ContactLapsed event) {
-        if (state.isCurrent(event.epoch()) && state.role() == Role.FOLLOWER) {
-            state.knownLeader().lapseContact();
-        }
-    }
-
+    /** The receiver of AppendEntries in figure 2. {@link #follows} is step 1, and {@link #append} has the others. */
     void onAppendEntries(AppendReceived event) {
         AppendEntries request = event.request();
         if (follows(event.rpcId(), event.from(), refusal(event), request.term(), request.leader())) {
-            boolean mayBeBootstrap = state.binding().stage() == ClusterBindingState.Stage.UNBOUND
-                    && state.commitment().knownIndex() == 0;
-            state.reply(event.rpcId(), mayBeBootstrap ? appendInBootstrap(event.from(), request) : append(request));
-        }
-    }
-
-    /** Restores entries lost to damage, if this node follows and its log has not changed since the search began. */
-    void onEntriesFound(EntriesFound event) {
-        EntryBatch entries = event.entries();
-        if (state.isRecovering()
-                && state.role() == Role.FOLLOWER
-                && state.log().lastEntry().equals(event.previous())
-                && entries.firstIndex() == event.previous().index() + 1
-                && entries.term(entries.firstIndex()) >= event.previous().term()
-                && entries.lastTerm() <= state.term()
-                && entries.lastId().compareTo(state.lastKnownEntry()) <= 0) {
-            state.replaceLog(0, entries);
-        }
-    }
-
-    /**
-     * This node lost no entries beyond the end of the leader's log. A leader of an earlier term proves nothing, because
-     * this node may have followed a later one.
-     */
-    void onLeaderTold(LeaderTold event) {
-        if (state.isRecovering() && event.term() >= state.term()) {
-            state.limitLastKnown(new EntryId(event.term(), event.lastIndex()));
+            RaftResponse inBootstrap = bindings.onAppendInBootstrap(event.from(), request);
+            state.reply(event.rpcId(), inBootstrap != null ? inBootstrap : append(request));
         }
     }
 
     /**
      * Follows the sender as the leader of its term. Returns false, and answers the request, if it is refused or of an
      * earlier term.
+     *
+     * <p>If an earlier term were accepted: A leads term 1 and is cut off. C commits 2/5 with B, which has not heard of
+     * the commit yet. A's request with 1/5 arrives, and B replaces the committed entry.
      *
      * @param refusal why the request is refused, or null
      */
@@ -95,6 +66,79 @@ final class FollowerRules {
         return true;
     }
 
+    private void follow(long term, NodeId leader) {
+        if (term > state.term()) {
+            roles.becomeFollower(term);
+        } else {
+            roles.becomeFollower();
+        }
+        state.knownLeader().follow(leader);
+        state.stepEffects().add(new RestartElectionTimer());
+    }
+
+    /**
+     * Step 2: rejects the request unless the log has the entry before the new ones.
+     *
+     * <p>Otherwise: B has 1/5 from a deposed leader, where the leader A has 2/5. B appends A's 2/6. When that is
+     * committed, B applies 1/5 and A applies 2/5.
+     */
+    private RaftResponse append(AppendEntries request) {
+        if (!LogMatching.contains(state.log(), request.previous())) {
+            return LogMatching.rejection(
+                    state.log(),
+                    state.term(),
+                    request.previous(),
+                    state.commitment().commitIndex());
+        }
+        boolean hasAppended = appendMissing(request);
+        learnCommitIndex(request);
+        // If this step writes entries, its reply waits for them, so all that was verified is on disk by then.
+        return hasAppended ? new Appended(state.term(), request.verifiedIndex()) : matching(request.verifiedIndex());
+    }
+
+    /**
+     * Steps 3 and 4: truncates the log at the first conflict, and appends what is new. Entries that match stay.
+     *
+     * <p>Otherwise: A sends 1/5, and then 1/5 and 1/6. B gets the second request first, and A commits 1/6 with B's
+     * copy. The first request arrives, and B drops 1/6. Now B and C can elect a leader without it.
+     */
+    private boolean appendMissing(AppendEntries request) {
+        if (request.entries().isEmpty()) {
+            return false;
+        }
+        long from = LogMatching.firstMissing(state.log(), request.entries());
+        if (from > request.entries().lastIndex()) {
+            return false;
+        }
+        long truncateFrom = from <= state.log().lastIndex() ? from : 0;
+        state.replaceLog(truncateFrom, request.entries().from(from));
+        return true;
+    }
+
+    /**
+     * Step 5: takes the leader's commitIndex, but only as far as this request has verified the log.
+     *
+     * <p>Otherwise: B has 1/5 from a deposed leader, and A has committed 2/5 with C. A's heartbeat names 1/4 as the
+     * previous entry, with commitIndex 5. B applies 1/5.
+     */
+    private void learnCommitIndex(AppendEntries request) {
+        state.commitment().learn(Math.min(request.commitIndex(), request.verifiedIndex()));
+    }
+
+    /**
+     * The answer to a request that appended nothing: what it verified and will be on disk when this is sent.
+     *
+     * <p>If it reported more: B is still writing 1/5 when A repeats the request. B answers at once, and A commits 1/5.
+     * B crashes before the write ends, and then elects C, which lacks the entry too.
+     */
+    Appended matching(long verifiedIndex) {
+        boolean isWaiting = !state.isHardStateDurable();
+        return new Appended(state.term(), isWaiting ? verifiedIndex : Math.min(verifiedIndex, state.durableIndex()));
+    }
+
+    /**
+     * No correct leader contradicts a committed entry (§5.4.3). Such a request is refused before it changes the term.
+     */
     private @Nullable Refused refusal(AppendReceived event) {
         AppendEntries request = event.request();
         Refused refusal = refusal(event.from(), request.leader(), request.term());
@@ -113,7 +157,8 @@ final class FollowerRules {
             return refusal;
         }
         NodeId known = state.knownLeader().leaderOfTerm();
-        if (term == state.term() && known != null && !known.equals(leader)) {
+        boolean isSecondLeader = term == state.term() && known != null && !known.equals(leader);
+        if (isSecondLeader) {
             return new Refused(Reason.MALFORMED, "Term " + state.term() + " is led by " + known + ", not by " + leader);
         }
         return null;
@@ -126,80 +171,55 @@ final class FollowerRules {
                         + ", which is committed: look for a member that runs with data of another cluster");
     }
 
-    private void follow(long term, NodeId leader) {
-        if (term > state.term()) {
-            roles.becomeFollower(term);
-        } else {
-            roles.becomeFollower();
+    void onContactLapsed(ContactLapsed event) {
+        if (state.isCurrent(event.epoch()) && state.role() == Role.FOLLOWER) {
+            state.knownLeader().lapseContact();
         }
-        state.knownLeader().follow(leader);
-        state.stepEffects().add(new RestartElectionTimer());
     }
 
     /**
-     * Two bootstraps can have the same term, if a voter has lost its disk in between. So only the first entry itself
-     * tells them apart. A handshake may be delayed, and is only a reason to ask for that entry.
+     * Restores entries that were lost to damage. They do not come from a leader, so they have passed none of the checks
+     * of AppendEntries.
      */
-    private RaftResponse appendInBootstrap(Sender from, AppendEntries request) {
-        EntryBatch entries = request.entries();
-        RaftResponse fromTheStart = new AppendRejected(state.term(), 0, 0, 1);
-        if (request.previous().index() > 0) {
-            Handshake told = state.binding().handshakes().of(from);
-            return bindings.hasOtherBootstrap(told == null ? null : told.cluster()) ? fromTheStart : append(request);
+    void onEntriesFound(EntriesFound event) {
+        boolean awaitsRepair = state.isRecovering() && state.role() == Role.FOLLOWER;
+        if (awaitsRepair && continuesLog(event.previous(), event.entries()) && isWithinLostPart(event.entries())) {
+            state.replaceLog(0, event.entries());
         }
-        if (entries.isEmpty()) {
-            return append(request);
-        }
-        ClusterIdentity cluster = entries.clusterIdentity(1).orElse(null);
-        // With an entry that does not name it, this node could neither lead nor help to elect anybody.
-        if (cluster != null && !isNamedIn(entries)) {
-            return fromTheStart;
-        }
-        if (bindings.hasOtherBootstrap(cluster)) {
-            state.replaceLog(1, entries);
-            return new Appended(state.term(), request.verifiedIndex());
-        }
-        return append(request);
     }
 
-    private boolean isNamedIn(EntryBatch bootstrap) {
-        Membership members = bootstrap.memberships().getOrDefault(1L, Membership.NONE);
-        return members.dataOf(state.self()) == state.binding().directory();
+    /**
+     * The log must still end where the search for the entries began.
+     *
+     * <p>Otherwise: B looks for the entries after 1/4, and finds 3/5 at A. Meanwhile the leader C replaces B's 1/4 by
+     * 2/4. B appends 3/5. Now A and B have the same entry after different ones, and no consistency check will notice.
+     */
+    private boolean continuesLog(EntryId previous, EntryBatch entries) {
+        return state.log().lastEntry().equals(previous)
+                && entries.firstIndex() == previous.index() + 1
+                && entries.term(entries.firstIndex()) >= previous.term();
     }
 
-    private RaftResponse append(AppendEntries request) {
-        if (!LogMatching.contains(state.log(), request.previous())) {
-            return LogMatching.rejection(
-                    state.log(),
-                    state.term(),
-                    request.previous(),
-                    state.commitment().commitIndex());
-        }
-        boolean hasAppended = appendMissing(request);
-        // Only up to the index that this request verified: later entries may differ from the leader's (figure 2).
-        state.commitment().learn(Math.min(request.commitIndex(), request.verifiedIndex()));
-        // A reply waits for this step's write, so everything verified is on disk by then. Without one, report only what
-        // is.
-        return hasAppended ? new Appended(state.term(), request.verifiedIndex()) : matching(request.verifiedIndex());
+    /**
+     * A repair only brings back what the log had. Anything later must come from a leader, together with its term.
+     *
+     * <p>Otherwise: B is in term 1 and has lost 1/5. It takes 1/5 and 2/6 from C. It still follows A, the deposed
+     * leader of term 1, which can now overwrite an entry of a later term.
+     */
+    private boolean isWithinLostPart(EntryBatch entries) {
+        return entries.lastTerm() <= state.term() && entries.lastId().compareTo(state.lastKnownEntry()) <= 0;
     }
 
-    /** The answer to a request that appended nothing: what it verified and will be on disk when this is sent. */
-    Appended matching(long verifiedIndex) {
-        boolean isWaiting = !state.isHardStateDurable();
-        return new Appended(state.term(), isWaiting ? verifiedIndex : Math.min(verifiedIndex, state.durableIndex()));
-    }
-
-    /** Skips entries that the log has: a delayed or repeated request must not remove entries of a newer one (§5.3). */
-    private boolean appendMissing(AppendEntries request) {
-        if (request.entries().isEmpty()) {
-            return false;
+    /**
+     * A recovering node need not wait for entries beyond the end of the leader's log, because these are not committed.
+     * But a leader of an earlier term proves nothing.
+     *
+     * <p>Otherwise: C commits 2/6 with B, and damage removes it from B's log. A still leads term 1, and reports that
+     * its log ends at 1/5. B ends its recovery and later votes for A, which overwrites 2/6.
+     */
+    void onLeaderTold(LeaderTold event) {
+        if (state.isRecovering() && event.term() >= state.term()) {
+            state.limitLastKnown(new EntryId(event.term(), event.lastIndex()));
         }
-        long from = LogMatching.firstMissing(state.log(), request.entries());
-        if (from > request.entries().lastIndex()) {
-            return false;
-        }
-        long truncateFrom = from <= state.log().lastIndex() ? from : 0;
-        state.replaceLog(truncateFrom, request.entries().from(from));
-        return true;
     }
 }

@@ -33,7 +33,12 @@ public final class LatestHandshakes {
         this.byName = byName;
     }
 
-    /** What this start of a node has told; null if nothing yet. */
+    /**
+     * What this start of a node has told; null if nothing yet.
+     *
+     * <p>If an earlier start counted: B stops, is restored in place as a new cluster, and starts again. A still takes
+     * it for a member of the old cluster.
+     */
     public @Nullable Handshake of(Sender from) {
         for (Received received : byName.getOrDefault(from.node(), List.of())) {
             if (received.from().incarnation().equals(from.incarnation())) {

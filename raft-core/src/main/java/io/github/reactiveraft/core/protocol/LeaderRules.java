@@ -46,7 +46,7 @@ final class LeaderRules {
         state.replaceLog(0, EntryBatch.encode(firstIndex, state.term(), timestamp, event.proposals()));
     }
 
-    /** Trusts an answer only as far as its request verified. A later term counts even in a delayed answer. */
+    /** Counts an answer towards reads and commitment. A later term deposes the leader even in a delayed answer. */
     void onAppendAnswered(AppendAnswered event) {
         if (!identities.recognise(event.from())) {
             return;
@@ -54,14 +54,51 @@ final class LeaderRules {
         long answeredTerm = termOf(event.response());
         if (answeredTerm > state.term()) {
             roles.becomeFollower(answeredTerm);
-        } else if (state.isCurrent(event.epoch())
-                && state.role() == Role.LEADER
-                && answeredTerm == state.term()
-                && identities.counts(event.from())) {
+        } else if (isOfThisLeadership(event.epoch(), answeredTerm) && identities.countsTowardsQuorum(event.from())) {
             state.rounds().answered(event.from().node(), event.round());
             confirmRounds();
             if (event.response() instanceof Appended appended) {
                 acknowledge(event, appended);
+            }
+        }
+    }
+
+    /**
+     * An answer counts only for the leadership that sent the request.
+     *
+     * <p>Otherwise: B acknowledges index 9 to A in term 1, and the answer is delayed. C truncates A's log in term 2. A
+     * leads again, appends 3/9, and commits it with the old answer, though no other member has it.
+     */
+    private boolean isOfThisLeadership(long epoch, long answeredTerm) {
+        return state.isCurrent(epoch) && state.role() == Role.LEADER && answeredTerm == state.term();
+    }
+
+    /**
+     * Raises matchIndex, but only as far as the request has verified the peer's log.
+     *
+     * <p>If the end of that log counted: B has 1/5 from a deposed leader, and accepts A's heartbeat after 1/4. A takes
+     * that for a copy of its own 2/5, and commits an entry that only A has.
+     */
+    private void acknowledge(AppendAnswered event, Appended appended) {
+        long verified = Math.min(event.verifiedIndex(), state.log().lastIndex());
+        state.commitment().acknowledge(event.from().node(), Math.min(appended.matchIndex(), verified));
+        countCopies();
+    }
+
+    /**
+     * Commits what a majority has on disk, if that ends with an entry of the leader's own term. Entries of earlier
+     * terms are committed only together with such an entry (§5.4.2).
+     *
+     * <p>Otherwise, as in figure 8: only A has 2/2, and only C has 3/2. A leads term 4, copies 2/2 to B and commits it.
+     * C's last term is later than B's, so B elects C in term 5, and C overwrites 2/2. If B had 4/3 as well, it would
+     * deny that vote.
+     */
+    void countCopies() {
+        if (state.role() == Role.LEADER) {
+            long agreed = state.commitment().agreed(state.quorum(), state.self(), state.durableIndex());
+            boolean isOfOwnTerm = state.log().termAt(agreed) == state.term();
+            if (isOfOwnTerm && bindings.onAgreed(agreed)) {
+                state.commitment().learn(agreed);
             }
         }
     }
@@ -95,6 +132,12 @@ final class LeaderRules {
         confirmRounds();
     }
 
+    /**
+     * A new leader's commitIndex may be behind, so its reads wait for the first entry of its term.
+     *
+     * <p>Otherwise: A commits 1/5 with B and answers the client. B is elected before it hears of that commit, and
+     * serves the client's next read at index 4.
+     */
     private long readIndex() {
         long commitIndex = state.commitment().commitIndex();
         boolean isOwn = state.log().termAt(commitIndex) == state.term();
@@ -105,23 +148,6 @@ final class LeaderRules {
         long confirmed = state.rounds().confirm(state.quorum(), state.self());
         if (confirmed > 0) {
             state.stepEffects().add(new RoundConfirmed(confirmed));
-        }
-    }
-
-    private void acknowledge(AppendAnswered event, Appended appended) {
-        long verified = Math.min(event.verifiedIndex(), state.log().lastIndex());
-        state.commitment().acknowledge(event.from().node(), Math.min(appended.matchIndex(), verified));
-        countCopies();
-    }
-
-    /** Counts the durable copies again, after a peer's disk or this node's own has written more. */
-    void countCopies() {
-        if (state.role() == Role.LEADER) {
-            long agreed = state.commitment().agreed(state.quorum(), state.self(), state.durableIndex());
-            // Only entries of the leader's own term are committed by counting; earlier ones with them (§5.4.2).
-            if (state.log().termAt(agreed) == state.term() && bindings.onAgreed(agreed)) {
-                state.commitment().learn(agreed);
-            }
         }
     }
 

@@ -33,11 +33,12 @@ final class LeadershipTransfer {
     @Nullable
     NodeId due(Commitment commitment, long lastIndex) {
         NodeId next = successor;
-        boolean isDue = next != null
-                && !isAsked
-                && commitment.commitIndex() == lastIndex
-                && commitment.matchIndex(next) == lastIndex;
-        isAsked = isAsked || isDue;
-        return isDue ? next : null;
+        if (next == null || isAsked) {
+            return null;
+        }
+        boolean isAllCommitted = commitment.commitIndex() == lastIndex;
+        boolean hasWholeLog = commitment.matchIndex(next) == lastIndex;
+        isAsked = isAllCommitted && hasWholeLog;
+        return isAsked ? next : null;
     }
 }

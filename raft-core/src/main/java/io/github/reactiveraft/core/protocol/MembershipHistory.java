@@ -63,10 +63,14 @@ public final class MembershipHistory {
      * Whether a node may start an election. One that has just lost its vote still may, as long as that is not known to
      * be committed: perhaps no voter has that entry yet, and its longer log keeps all others from leading (thesis
      * §4.2.2).
+     *
+     * <p>Otherwise: A and B are the voters. A appends the step that leaves only B, and restarts before B has it. B
+     * still needs A's vote, which A denies to a shorter log, so nobody is ever elected.
      */
     boolean mayLead(Predicate<Membership> votesIn, long committed) {
         Map.Entry<Long, Membership> before = byIndex.lowerEntry(index());
-        return votesIn.test(current()) || (index() > committed && before != null && votesIn.test(before.getValue()));
+        boolean mayStillBeNeeded = index() > committed && before != null && votesIn.test(before.getValue());
+        return votesIn.test(current()) || mayStillBeNeeded;
     }
 
     /** Whether any of these memberships up to an index names this directory. */

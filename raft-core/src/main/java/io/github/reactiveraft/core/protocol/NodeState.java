@@ -89,12 +89,20 @@ final class NodeState {
         return memberships;
     }
 
+    /**
+     * The latest membership in the log counts at once, and only as long as its entry is there (thesis §4.1).
+     *
+     * <p>If it counted only once committed: A commits a change to A, D, E, and goes on with D. B and C have the entries
+     * but have not heard of their commit, so they elect a second leader. If it outlived its entry, B would count voters
+     * that the rest of the cluster has never agreed to.
+     */
     private void use(MembershipHistory changed) {
         if (!changed.equals(memberships)) {
             for (NodeId node : changed.current().members().keySet()) {
                 long now = changed.current().dataOf(node);
                 long before = membership().dataOf(node);
-                if (now != before && (before != 0 || !isKnown(node, now))) {
+                boolean namesKnownDirectory = before == 0 && isKnown(node, now);
+                if (now != before && !namesKnownDirectory) {
                     commitment.forget(node);
                 }
             }
@@ -183,7 +191,11 @@ final class NodeState {
         return knownLeader;
     }
 
-    /** Whether the node has heard from a leader so recently that it votes for nobody else (thesis §4.2.3). */
+    /**
+     * Whether the node has heard from a leader so recently that it votes for nobody else (thesis §4.2.3).
+     *
+     * <p>Otherwise: C cannot hear the leader A, and deposes it with B's vote, although A and B work well.
+     */
     boolean isSticky() {
         return role() == Role.LEADER || knownLeader.hasFreshContact();
     }
@@ -199,7 +211,12 @@ final class NodeState {
         return durable.term() == hardState.term() && Objects.equals(durable.votedFor(), hardState.votedFor());
     }
 
-    /** Starts a later term, whose leader is unknown. */
+    /**
+     * Starts a later term, whose leader is unknown. The term is written even without a vote.
+     *
+     * <p>Otherwise: C commits 2/5 with B. B restarts in term 1, and lets a delayed request of A, which led that term,
+     * overwrite the entry.
+     */
     void startTerm(long term, @Nullable NodeId vote) {
         Invariants.check(term > term(), "The term would fall", term(), term);
         hardState = hardState.inTerm(term, vote);
@@ -238,7 +255,12 @@ final class NodeState {
         stepEffects.write(truncateFrom, entries);
     }
 
-    /** Replaces the whole log by a snapshot whose last entry the log does not have (§7). */
+    /**
+     * Replaces the whole log by a snapshot whose last entry the log does not have (§7).
+     *
+     * <p>The old entries no longer count as durable. Otherwise: B has 1/5 on disk, and adopts A's snapshot up to 2/5.
+     * It reports index 5 at once, crashes before the adoption is written, and comes back with 1/5.
+     */
     void startBehind(SnapshotMeta snapshot) {
         EntryId last = snapshot.lastIncluded();
         Invariants.check(role() != Role.LEADER, "A leader would replace its log by a snapshot", snapshot);
@@ -284,6 +306,12 @@ final class NodeState {
         clearLastKnownIfRecovered();
     }
 
+    /**
+     * The recovery ends only when the lost entries are on disk again.
+     *
+     * <p>Otherwise: B gets 1/5 back, reports that it has recovered, and crashes before the write ends. An operator who
+     * has trusted the report has meanwhile removed A, which had the only other copy.
+     */
     private void clearLastKnownIfRecovered() {
         if (isRecovering() && durableEntry().compareTo(lastKnown) >= 0) {
             lastKnown = EntryId.NONE;

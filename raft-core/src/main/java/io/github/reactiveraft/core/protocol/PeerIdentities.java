@@ -8,9 +8,7 @@ import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.api.model.RaftResponse.Refused;
 import io.github.reactiveraft.api.model.RaftResponse.Refused.Reason;
 import io.github.reactiveraft.api.model.Sender;
-import io.github.reactiveraft.core.protocol.Event.MembershipTold;
 import io.github.reactiveraft.core.protocol.compat.FirstContactRules;
-import io.github.reactiveraft.core.protocol.compat.LocalState;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,10 +19,11 @@ import org.jspecify.annotations.Nullable;
 final class PeerIdentities {
 
     private final NodeState state;
-    private final FirstContactRules withoutId = new FirstContactRules();
+    private final LegacyIdentityRules legacy;
 
-    PeerIdentities(NodeState state) {
+    PeerIdentities(NodeState state, LegacyIdentityRules legacy) {
         this.state = state;
+        this.legacy = legacy;
     }
 
     /**
@@ -35,16 +34,14 @@ final class PeerIdentities {
     @Nullable
     Refused candidateRefusal(Sender from, NodeId claimed, long term, EntryId lastEntry) {
         Refused refused = refusal(from, claimed, term);
-        return refused != null || isOfThisCluster(from)
-                ? refused
-                : withoutId.candidateRefusal(own(), from, term, lastEntry);
+        return refused != null || isOfThisCluster(from) ? refused : legacy.candidateRefusal(from, term, lastEntry);
     }
 
     /** Why a leader's request is refused, or null if it is not. */
     @Nullable
     Refused leaderRefusal(Sender from, NodeId leader, long term) {
         Refused refused = refusal(from, leader, term);
-        return refused != null || isOfThisCluster(from) ? refused : withoutId.leaderRefusal(own(), from, term);
+        return refused != null || isOfThisCluster(from) ? refused : legacy.leaderRefusal(from, term);
     }
 
     private @Nullable Refused refusal(Sender from, NodeId claimed, long term) {
@@ -88,7 +85,12 @@ final class PeerIdentities {
                         Reason.INCARNATION, from.node() + " does not have the directory that the membership names");
     }
 
-    /** A refusal if the sender has the directory that was met, but not what that had at its latest start; else null. */
+    /**
+     * A refusal if the sender has the directory that was met, but not what that had at its latest start; else null.
+     *
+     * <p>Without it: B's directory is copied. B starts again, and A commits 1/5 with it. The copy is put back, and B
+     * elects C, though neither has 1/5.
+     */
     static @Nullable Refused oldCopy(Sender from, @Nullable Incarnation met) {
         Incarnation now = from.incarnation();
         return met == null || met.drawn() != now.drawn() || now.continues(met)
@@ -110,30 +112,10 @@ final class PeerIdentities {
         }
         Handshake told = binding.handshakes().of(from);
         Membership members = state.membership();
-        return told != null
-                && !told.hasData()
-                && told.allowedLevel() > 0
-                && binding.options().allowedLevel() > 0
-                && binding.isEmpty(state.lastKnownEntry())
-                && (members.hasMember(from.node()) || members.equals(Membership.NONE));
-    }
-
-    private LocalState own() {
-        return new LocalState(
-                state.self(),
-                state.term(),
-                state.lastKnownEntry(),
-                state.membership(),
-                state.hardState().incarnations(),
-                state.commitment().knownIndex());
-    }
-
-    void onMembershipTold(MembershipTold event) {
-        withoutId.onMembershipTold(own(), event.from(), event.committed(), event.membership());
-    }
-
-    void addRelative(NodeId node) {
-        withoutId.addRelative(node);
+        boolean senderMayBootstrap = told != null && !told.hasData() && told.allowedLevel() > 0;
+        boolean selfMayBootstrap = binding.options().allowedLevel() > 0 && binding.isEmpty(state.lastKnownEntry());
+        boolean mayBeMember = members.hasMember(from.node()) || members.equals(Membership.NONE);
+        return senderMayBootstrap && selfMayBootstrap && mayBeMember;
     }
 
     /** A handshake has arrived. */
@@ -158,43 +140,17 @@ final class PeerIdentities {
                 state.hardState(), from, state.membership(), state.binding().hasId());
     }
 
-    /**
-     * Without an id, another directory under a known name is recorded only when its admission is committed: if that
-     * were taken back, this node would take it for the member that was there before.
-     */
     private boolean isWorthRecording(Sender from) {
-        if (state.binding().hasId()) {
-            return isNamed(from);
-        }
-        Incarnation known = state.hardState().incarnations().get(from.node());
-        if (known == null || known.drawn() == from.incarnation().drawn() || isOfThisCluster(from)) {
-            return true;
-        }
-        long admittedAt = state.memberships().admittedAt(from.node());
-        return isNamed(from)
-                && (admittedAt <= state.commitment().knownIndex()
-                        || admittedAt < state.memberships().index());
+        return state.binding().hasId() ? isNamed(from) : isOfThisCluster(from) || legacy.isWorthRecording(from);
     }
 
     private boolean isNamed(Sender from) {
         return state.membership().dataOf(from.node()) == from.incarnation().drawn();
     }
 
-    /** A member's directory id, as this node cannot forget it any more; 0 if it is not known. */
-    long data(NodeId node) {
-        if (node.equals(state.self())) {
-            return state.binding().directory();
-        }
-        Incarnation known = state.durableHardState().incarnations().get(node);
-        return known == null ? 0 : known.drawn();
-    }
-
     /** Whether an answer is accepted; records its sender if so. */
     boolean recognise(Sender from) {
-        boolean isAccepted = refusal(from) == null
-                && (state.binding().hasId()
-                        ? isNamed(from)
-                        : isOfThisCluster(from) || withoutId.refusal(own(), from) == null);
+        boolean isAccepted = refusal(from) == null && isMemberOfItsName(from);
         if (isAccepted) {
             learn(from);
         }
@@ -202,10 +158,23 @@ final class PeerIdentities {
     }
 
     /**
-     * Whether an accepted answer counts as a vote or a copy. Its sender's start must be on disk here, if there is room
-     * for it: otherwise this node could forget it in a crash, and accept an older copy in its place.
+     * Only one directory answers for a name.
+     *
+     * <p>Otherwise: B elects A in term 2, loses its disk, and starts again with an empty one. It has forgotten its
+     * vote, and elects C in term 2 too.
      */
-    boolean counts(Sender from) {
+    private boolean isMemberOfItsName(Sender from) {
+        return state.binding().hasId() ? isNamed(from) : isOfThisCluster(from) || legacy.accepts(from);
+    }
+
+    /**
+     * Whether an accepted answer counts as a vote or a copy. Its sender's start must be on disk here, if there is room
+     * for it.
+     *
+     * <p>Otherwise: A commits 1/5 with B, and crashes before it has recorded B's latest start. B is replaced by an
+     * older copy without 1/5, and A accepts that copy as B.
+     */
+    boolean countsTowardsQuorum(Sender from) {
         return from.incarnation().equals(state.durableHardState().incarnations().get(from.node()))
                 || (isNamed(from) && withStart(from) == null);
     }

@@ -36,7 +36,12 @@ final class PendingWrites {
         return lastId;
     }
 
-    /** The entries from this index on were replaced in memory, so their old versions no longer count as durable. */
+    /**
+     * The entries from this index on were replaced in memory, so their old versions no longer count as durable.
+     *
+     * <p>Otherwise: B is writing 1/5 when the new leader C replaces it by 2/5. The first write ends, and B reports
+     * index 5 in its answer to a heartbeat. C commits 2/5, but B crashes and comes back with 1/5.
+     */
     void forgetFrom(long index) {
         durableIndex = Math.min(durableIndex, index - 1);
         for (int i = pending.size(); i > 0; i--) {

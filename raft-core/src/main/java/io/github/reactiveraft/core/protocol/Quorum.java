@@ -10,6 +10,10 @@ import java.util.function.ToLongFunction;
 /**
  * Decides what a majority of the voters is; while voters are being changed, a majority of both sets (thesis §4.3).
  * Elections, commit, reads and check-quorum all use this class, so that they always count the same members. Immutable.
+ *
+ * <p>Any two majorities must share a voter. If half were enough, A and B could elect one leader, and C and D another.
+ * If the new voters were enough while A, B, C change to A, D, E, then A and D could elect and commit. So could B and C,
+ * which have not heard of the change.
  */
 public record Quorum(Membership membership) {
 

@@ -96,18 +96,20 @@ public final class RaftCore {
         private final VoteRules votes;
         private final PeerIdentities identities;
         private final ClusterIdRules bindings;
+        private final LegacyIdentityRules legacy;
 
         Steps(NodeState state) {
-            this.identities = new PeerIdentities(state);
+            this.legacy = new LegacyIdentityRules(state);
+            this.identities = new PeerIdentities(state, legacy);
             this.state = state;
             this.bindings = new ClusterIdRules(state, identities);
             this.roles = new RoleTransitions(state, bindings);
             this.follower = new FollowerRules(state, roles, identities, bindings);
             this.snapshots = new SnapshotRules(state, follower);
-            this.candidate = new CandidateRules(state, roles, identities, follower);
+            this.candidate = new CandidateRules(state, roles, identities, follower, bindings);
             this.leader = new LeaderRules(state, roles, identities, bindings);
-            this.memberships = new MembershipRules(state, identities);
-            this.votes = new VoteRules(state, roles, identities);
+            this.memberships = new MembershipRules(state, new DirectoryRules(state, legacy));
+            this.votes = new VoteRules(state, roles, identities, bindings);
         }
 
         @Override
@@ -227,12 +229,12 @@ public final class RaftCore {
 
         @Override
         public void onRelativeMet(RelativeMet event) {
-            identities.addRelative(event.node());
+            legacy.addRelative(event.node());
         }
 
         @Override
         public void onMembershipTold(MembershipTold event) {
-            identities.onMembershipTold(event);
+            legacy.onMembershipTold(event);
         }
 
         @Override

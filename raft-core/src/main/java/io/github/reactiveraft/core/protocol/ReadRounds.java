@@ -8,6 +8,9 @@ import java.util.TreeMap;
  * Confirms for reads that the leader still leads (thesis §6.4). A round is confirmed when a majority has answered, in
  * the leader's term, requests that were built after the round began. Each attempt is a new round, and the count
  * continues through all leaderships, so an answer to an earlier request never confirms a later round.
+ *
+ * <p>Otherwise: B answers a heartbeat of A, and the answer is delayed. B elects C, which commits a write. A client that
+ * has seen the write reads from A. A trusts its role or the old answer, and returns the state before the write.
  */
 final class ReadRounds {
 

@@ -44,13 +44,23 @@ final class RoleTransitions {
         enterIfDurable();
     }
 
-    /** Starts a term with a vote for itself. No vote request leaves before both are on disk (§5.2). */
+    /**
+     * Starts a term with a vote for itself. No vote request leaves before both are on disk (§5.2).
+     *
+     * <p>If it did not wait for the disk: A wins term 2 with B's vote, and crashes before its own vote is written.
+     * After the restart it votes for C, which becomes a second leader of term 2.
+     */
     void becomeCandidate() {
         state.startTerm(Math.addExact(state.term(), 1), state.self());
         state.roleState().change(Role.CANDIDATE, false);
     }
 
-    /** Appends an entry of its own term first: committing it shows which earlier entries are committed (§8). */
+    /**
+     * Appends an entry of its own term first: committing it shows which earlier entries are committed (§8).
+     *
+     * <p>Otherwise: A commits 1/5 and fails. The new leader B must not commit 1/5 by counting its copies, so it cannot
+     * apply the entry until a client sends another command.
+     */
     void becomeLeader() {
         Invariants.check(
                 state.roleState().isEntered() && state.isTermDurable(),

@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Collects the effects of one step. A step writes at most once. Its changes of hard state and log share that write with
  * its replies, so that no reply leaves before the state it depends on is durable.
+ *
+ * <p>Otherwise: B grants A its vote in term 2, and crashes before the vote is on disk. After the restart it votes for
+ * C, and term 2 has two leaders. In the same way, B could forget an entry that A has committed with its copy.
  */
 final class StepEffects {
 

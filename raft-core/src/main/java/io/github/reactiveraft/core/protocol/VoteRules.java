@@ -19,14 +19,82 @@ final class VoteRules {
     private final NodeState state;
     private final RoleTransitions roles;
     private final PeerIdentities identities;
+    private final ClusterIdRules bindings;
 
-    VoteRules(NodeState state, RoleTransitions roles, PeerIdentities identities) {
+    VoteRules(NodeState state, RoleTransitions roles, PeerIdentities identities, ClusterIdRules bindings) {
         this.state = state;
         this.roles = roles;
         this.identities = identities;
+        this.bindings = bindings;
     }
 
-    /** Changes neither term, vote nor timer, so that a pre-vote disturbs nobody. */
+    /**
+     * The receiver of RequestVote in figure 2. It enters a later term first. Then it grants its vote if the request is
+     * of its term, the vote is still free, and the candidate's log is at least as up to date as its own.
+     */
+    void onRequestVote(VoteReceived event) {
+        RequestVote request = event.request();
+        Refused refusal =
+                identities.candidateRefusal(event.from(), request.candidate(), request.term(), request.lastEntry());
+        if (refusal != null) {
+            state.reply(event.rpcId(), refusal);
+            return;
+        }
+        identities.learn(event.from());
+        boolean mayLeaveLeader = request.isHandover() || !state.isSticky();
+        if (request.term() > state.term() && mayLeaveLeader) {
+            roles.becomeFollower(request.term());
+        }
+        boolean isGranted = request.term() == state.term()
+                && isVoteFreeFor(request.candidate())
+                && isEligible(event.from(), request.lastEntry());
+        if (isGranted) {
+            grantVote(request.candidate());
+        }
+        state.reply(event.rpcId(), new VoteReply(state.term(), isGranted));
+    }
+
+    /**
+     * A node votes for at most one candidate in a term (§5.2).
+     *
+     * <p>Otherwise: A and C both start an election in term 2, and B votes for both. Both lead, and append different
+     * entries with the same term and index.
+     */
+    private boolean isVoteFreeFor(NodeId candidate) {
+        NodeId votedFor = state.hardState().votedFor();
+        return votedFor == null ? state.role() == Role.FOLLOWER : votedFor.equals(candidate);
+    }
+
+    private boolean isEligible(Sender candidate, EntryId lastEntry) {
+        return isUpToDate(lastEntry) && bindings.allowsVoteFor(candidate, lastEntry);
+    }
+
+    /**
+     * The later last term wins, then the longer log (§5.4.1). Own entries lost to damage count as present.
+     *
+     * <p>If only the length counted: C has 1/5 and 1/6, which nobody else got, and A commits 2/5 with B. B votes for C,
+     * which overwrites 2/5.
+     *
+     * <p>If only the term counted: A commits 1/5 with B. B votes for C, whose log ends at 1/4, and 1/5 is lost. The
+     * same happens if damage has removed 1/5 from B's log, and B compares only what is left.
+     */
+    private boolean isUpToDate(EntryId lastEntry) {
+        return lastEntry.compareTo(state.lastKnownEntry()) >= 0;
+    }
+
+    private void grantVote(NodeId candidate) {
+        if (state.hardState().votedFor() == null) {
+            state.vote(candidate);
+        }
+        state.stepEffects().add(new RestartElectionTimer());
+    }
+
+    /**
+     * Changes neither term, vote nor timer, so that a pre-vote disturbs nobody.
+     *
+     * <p>Otherwise: C cannot hear the leader A, and asks B after each timeout. Each time B raises its term, and its
+     * next answer deposes A.
+     */
     void onPreVote(PreVoteReceived event) {
         PreVote request = event.request();
         Refused refusal =
@@ -39,48 +107,5 @@ final class VoteRules {
         boolean isGranted =
                 request.term() > state.term() && isEligible(event.from(), request.lastEntry()) && !state.isSticky();
         state.reply(event.rpcId(), new PreVoteReply(state.term(), isGranted));
-    }
-
-    /** Grants at most one vote in a term, to the first candidate that asks. */
-    void onRequestVote(VoteReceived event) {
-        RequestVote request = event.request();
-        Refused refusal =
-                identities.candidateRefusal(event.from(), request.candidate(), request.term(), request.lastEntry());
-        if (refusal != null) {
-            state.reply(event.rpcId(), refusal);
-            return;
-        }
-        identities.learn(event.from());
-        if (request.term() > state.term() && (request.isHandover() || !state.isSticky())) {
-            roles.becomeFollower(request.term());
-        }
-        boolean isGranted = request.term() == state.term()
-                && isVoteFreeFor(request.candidate())
-                && isEligible(event.from(), request.lastEntry());
-        if (isGranted) {
-            grantVote(request.candidate());
-        }
-        state.reply(event.rpcId(), new VoteReply(state.term(), isGranted));
-    }
-
-    private boolean isVoteFreeFor(NodeId candidate) {
-        NodeId votedFor = state.hardState().votedFor();
-        return votedFor == null ? state.role() == Role.FOLLOWER : votedFor.equals(candidate);
-    }
-
-    private boolean isEligible(Sender candidate, EntryId lastEntry) {
-        return isUpToDate(lastEntry) && BootstrapRules.mayVoteFor(candidate, lastEntry, state.view());
-    }
-
-    /** The later last term wins, then the longer log (§5.4.1). Own entries lost to damage count as present. */
-    private boolean isUpToDate(EntryId lastEntry) {
-        return lastEntry.compareTo(state.lastKnownEntry()) >= 0;
-    }
-
-    private void grantVote(NodeId candidate) {
-        if (state.hardState().votedFor() == null) {
-            state.vote(candidate);
-        }
-        state.stepEffects().add(new RestartElectionTimer());
     }
 }

@@ -11,6 +11,9 @@ import org.jspecify.annotations.Nullable;
  * Keeps the members of two eras apart, see {@link Era}. Their logs differ in entries that either side may hold for
  * committed, so terms and majorities of one mean nothing in the other. A refusal names no term: the members of an
  * earlier era must never get to a term of this one. Only a node without entries changes its era.
+ *
+ * <p>Otherwise: A and B commit 1/5 and fail. C is recovered by force without that entry, and commits another one at
+ * index 5. A returns and follows C, with a state that includes 1/5.
  */
 final class EraRules {
 

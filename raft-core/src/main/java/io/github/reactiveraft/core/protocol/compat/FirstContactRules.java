@@ -35,6 +35,9 @@ public final class FirstContactRules {
     /**
      * Why a candidate's request is refused, or null if it is not. One that was re-added must have got the log that far:
      * before, it counts its own vote in place of the one that it has lost.
+     *
+     * <p>Otherwise: A commits 1/5 with B while C is down. B loses its disk and is re-added. When it has got the log up
+     * to 1/4, C elects it under the old membership, and 1/5 is lost.
      */
     public @Nullable Refused candidateRefusal(LocalState own, Sender from, long term, EntryId lastEntry) {
         boolean isKnown = hasMissedAdmission(own, from) && lastEntry.compareTo(toldAt) >= 0;
@@ -78,7 +81,11 @@ public final class FirstContactRules {
         return otherDirectory(from, membership, own.met().get(node));
     }
 
-    /** A refusal if the sender has another directory than the one that was named or met first; else null. */
+    /**
+     * A refusal if the sender has another directory than the one that was named or met first; else null.
+     *
+     * <p>Without it: B elects A in term 2, loses its disk, and elects C in term 2 too.
+     */
     public static @Nullable Refused otherDirectory(Sender from, Membership membership, @Nullable Incarnation met) {
         long admitted = membership.dataOf(from.node());
         boolean isReplaced = admitted != 0 && (met == null || met.drawn() != admitted);
@@ -99,7 +106,12 @@ public final class FirstContactRules {
         }
     }
 
-    /** Only members whose data are known are believed: nodes that have lost theirs may have bootstrapped again. */
+    /**
+     * Only members whose data are known are believed: nodes that have lost theirs may have bootstrapped again.
+     *
+     * <p>Otherwise: A and B lose their disks and bootstrap again. They tell C that they were re-added, and then
+     * overwrite the only log that is left.
+     */
     public void onMembershipTold(LocalState own, Sender from, EntryId committed, Membership membership) {
         boolean isBelieved = own.membership().hasMember(from.node()) && refusal(own, from) == null && wasMet(own, from);
         if (isBelieved && committed.compareTo(toldAt) > 0) {
