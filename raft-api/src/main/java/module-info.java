@@ -11,6 +11,8 @@
  *   <li>{@link io.github.reactiveraft.api.RaftAdmin} changes the members and takes backups.
  * </ul>
  *
+ * <p>If Raft is new to you, first read the terms in the description of {@link io.github.reactiveraft.api}.
+ *
  * <p>The package {@link io.github.reactiveraft.api.host} is for running many Raft groups in one process. You need the
  * packages {@code spi} and {@code model} only to write your own transport or storage.
  *

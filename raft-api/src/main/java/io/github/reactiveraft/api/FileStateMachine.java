@@ -92,7 +92,11 @@ public interface FileStateMachine<C, Q, R> extends BlockingStateMachine<C, Q, R>
         throw wrappedWrongly();
     }
 
-    /** Never called by a node, which takes a {@link #checkpoint} instead. */
+    /**
+     * Never called by a node, which takes a {@link #checkpoint} instead.
+     *
+     * @return a stream that no node subscribes to
+     */
     @Override
     default Publisher<ByteBuffer> snapshot() {
         return Flux.error(wrappedWrongly());

@@ -59,6 +59,8 @@ public interface HeapBudget {
         return true;
     }
 
-    /** Tells whether the state has filled a quota of its own, so that the node's health gives that as its reason. */
+    /**
+     * Reports to the node whether the state machine's own quota is full. While it is, {@link Health#reason} says so.
+     */
     default void quotaFull(boolean isFull) {}
 }

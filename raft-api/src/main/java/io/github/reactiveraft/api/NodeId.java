@@ -14,7 +14,8 @@ public record NodeId(String value) implements Comparable<NodeId> {
     /**
      * Checks the name.
      *
-     * @throws IllegalArgumentException if it is empty, too long or has another character
+     * @throws IllegalArgumentException if it is empty or too long, or has a character that the description of this
+     *     class does not allow
      */
     public NodeId {
         Objects.requireNonNull(value, "value");

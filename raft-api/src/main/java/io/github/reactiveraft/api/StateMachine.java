@@ -156,10 +156,10 @@ public interface StateMachine<C, Q, R> extends Codecs<C, Q, R> {
     }
 
     /**
-     * Returns a {@link LeaderExecution} if only the leader is to run commands, so that the log holds their writes. The
-     * node calls this when it starts. <b>A wrapper around the state machine of a service must pass on this method,</b>
-     * {@link #commandVersion} and {@link #commandVersionAt}. Otherwise every replica runs the handlers, and they must
-     * be deterministic.
+     * Returns a {@link LeaderExecution} if only the leader is to run commands. The log then holds what each command has
+     * written, instead of the command itself. The node calls this when it starts. <b>A wrapper around the state machine
+     * of a service must pass on this method,</b> {@link #commandVersion} and {@link #commandVersionAt}. If the wrapper
+     * does not, every replica runs the handlers, and they must be deterministic.
      *
      * @return empty, the default, if every replica applies the commands themselves
      */

@@ -76,7 +76,7 @@ public record WatchPosition(long index, int count, int total, long term, long ti
         return term > 0;
     }
 
-    /** The lowest index that may have changes after this position. */
+    /** Returns the index of the first log entry that a watch has to read in order to resume from this position. */
     public long nextIndex() {
         return isWhole() && index < Long.MAX_VALUE ? index + 1 : index;
     }

@@ -8,9 +8,15 @@
  * <ul>
  *   <li>A <em>node</em> is one running instance of the library, and a <em>member</em> is a node that belongs to the
  *       cluster. Each has a <em>replica</em>: its own copy of the state machine.
+ *   <li>The <em>log</em> is the list of commands that all members share, and an <em>index</em> is a position in it. One
+ *       member, the <em>leader</em>, adds to it. Each election of a leader begins a new, numbered <em>term</em>.
+ *   <li>A <em>quorum</em> is a majority of the voters. An entry is <em>committed</em> when the leader has stored it on
+ *       a quorum so that no later leader can lack it. Only then is it applied.
+ *   <li>A <em>session</em> numbers the commands of one client, so that a command that is sent again runs only once.
  *   <li>A <em>voter</em> is a member that takes part in elections and counts towards the quorum. A <em>learner</em>
  *       receives the log, but does not vote.
- *   <li>A <em>group</em> is one replicated log with its state machine and its leader.
+ *   <li>A <em>group</em> is one replicated log with its state machine and its leader. A <em>host</em> runs replicas of
+ *       many groups in one process.
  *   <li>A <em>command</em> changes the state and has a <em>result</em>. A <em>query</em> reads the state and has an
  *       <em>answer</em>. A command can also emit <em>changes</em>, which clients receive through a <em>watch</em>.
  *   <li>The <em>log time</em> is the timestamp that the leader writes into each log entry.

@@ -30,6 +30,8 @@ import reactor.core.scheduler.Scheduler;
  *                 tx.put(TOTALS, add.name(), tx.get(TOTALS, add.name()).orElse(0L) + add.delta()))
  *         .build();
  * }</pre>
+ *
+ * <p>A node runs it with {@link #machine}. In a test, that is {@code RaftCluster.simulated(TALLY::machine)}.
  */
 public final class Service {
 

@@ -18,7 +18,8 @@ import reactor.core.publisher.Mono;
 /**
  * A simulated cluster that runs your state machine in virtual time, on the test's thread. Its nodes are the production
  * code. Network, disks, clocks and threads are simulated, and one seed determines every random choice, so a run can be
- * repeated exactly. The safety rules of Raft are checked after every step.
+ * repeated exactly. The safety rules of Raft are checked after every step. The nodes' clocks differ on purpose, so a
+ * node may log a warning about them.
  *
  * <pre>{@code
  * RaftCluster<Long, String, Long> cluster = RaftCluster.simulated(Tally::new);
@@ -209,7 +210,8 @@ public final class RaftCluster<C, Q, R> extends ClusterFaults implements AutoClo
 
     /**
      * Closes the stores of a {@link FileStateMachine} and deletes their directories; other state machines do not need
-     * it. Time must not move afterwards. {@link RaftClusterExtension} calls this after every test.
+     * it. Afterwards, do not call {@link #advance}, or wait for a publisher of this cluster.
+     * {@link RaftClusterExtension} calls this after every test.
      */
     @Override
     public void close() {

@@ -84,7 +84,7 @@ public final class MembershipCodec {
     }
 
     /**
-     * Decodes untrusted bytes, which must end with the membership.
+     * Decodes the remaining bytes of the buffer, which may be untrusted, and must be exactly one membership.
      *
      * @throws IllegalArgumentException if they are not a valid membership
      */

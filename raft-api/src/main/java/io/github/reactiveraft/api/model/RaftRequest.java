@@ -57,9 +57,9 @@ public sealed interface RaftRequest {
             implements RaftRequest {
 
         /**
-         * Checks that the entries follow {@code previous} and are not of a later term than the leader's.
+         * Checks that the entries follow {@code previous} directly, and that their terms are at most the leader's.
          *
-         * @throws IllegalArgumentException if they do not
+         * @throws IllegalArgumentException if either check fails
          */
         public AppendEntries {
             Objects.requireNonNull(leader, "leader");

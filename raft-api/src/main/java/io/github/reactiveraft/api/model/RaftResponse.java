@@ -98,7 +98,10 @@ public sealed interface RaftResponse {
             UNAVAILABLE,
             /** Definitely not done: a queue is full. */
             OVERLOADED,
-            /** Definitely not done, and never will be: it cannot be decoded, is too large, or its query threw. */
+            /**
+             * The request was not executed, and repeating it will not help: it cannot be decoded, is too large, or is a
+             * query that threw an exception.
+             */
             REJECTED,
             /** Perhaps done. */
             UNKNOWN,

@@ -14,7 +14,7 @@ public record SnapshotAdoption(SnapshotMeta snapshot, EntryId base, boolean isRe
     /**
      * Checks that the log has no gap after the snapshot.
      *
-     * @throws IllegalArgumentException if it would start too late
+     * @throws IllegalArgumentException if {@code base} would leave a gap between the snapshot's last entry and the log
      */
     public SnapshotAdoption {
         EntryId last = snapshot.lastIncluded();

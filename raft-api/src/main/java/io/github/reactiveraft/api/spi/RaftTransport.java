@@ -90,9 +90,9 @@ public interface RaftTransport {
     default void forget(NodeId id) {}
 
     /**
-     * Whether {@link RaftPeer#send} reaches the peers. If not, which is the default, this node does not give its
-     * cluster an id. A transport that carries every {@link io.github.reactiveraft.api.model.RaftRequest} only has to
-     * return true.
+     * Whether {@link RaftPeer#send} reaches the peers. The default is false, and then the cluster gets no cluster id,
+     * because members agree on it with such messages. If your transport can carry all kinds of
+     * {@link io.github.reactiveraft.api.model.RaftRequest}, return true; no other change is needed.
      */
     default boolean carriesMessages() {
         return false;
@@ -108,8 +108,9 @@ public interface RaftTransport {
     }
 
     /**
-     * All nodes that this transport has an address for, members or not, perhaps with the local node. A node that was
-     * started with a wrong list of members can detect it by asking them. Empty, the default, if there is no such list.
+     * All nodes that this transport has an address for, whether they are members or not. The set may include the local
+     * node. A node asks these nodes for their members, to find out whether its own list of members is wrong. Empty, the
+     * default, if there is no such list.
      */
     default Set<NodeId> known() {
         return Set.of();

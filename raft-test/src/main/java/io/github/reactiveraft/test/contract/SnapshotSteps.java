@@ -70,7 +70,10 @@ public final class SnapshotSteps {
         }
     }
 
-    /** Receives an image from another member in chunks of this length, but does not adopt it yet. */
+    /**
+     * Stores the bytes of another member's snapshot, in chunks of the given length. The snapshot does not replace any
+     * of the log until a later write adopts it.
+     */
     public static void receive(LogStorage storage, SnapshotMeta meta, Bytes image, int partBytes) {
         SnapshotReceiver receiver = storage.snapshots().receive(meta, image.length());
         while (receiver.offset() < image.length()) {

@@ -279,7 +279,10 @@ public final class SimCluster<C, Q, R> extends SimMachines implements AutoClosea
         }
     }
 
-    /** Whether a member was connected, and not disconnected or crashed since. */
+    /**
+     * Returns whether the test has connected this member to the simulated network, and has not disconnected or crashed
+     * it since.
+     */
     public boolean isConnected(int node) {
         return connected[node];
     }

@@ -56,7 +56,10 @@ public final class SimGroup {
         return checks;
     }
 
-    /** The commands that any replica has applied, in their order. Empty for the catalog. */
+    /**
+     * The commands that any replica has applied, in their order. The list is empty for the catalog, the internal group
+     * that records the hosts and their groups.
+     */
     public List<?> applied() {
         return Collections.unmodifiableList(applied);
     }

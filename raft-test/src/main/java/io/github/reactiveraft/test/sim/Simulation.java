@@ -220,7 +220,10 @@ public final class Simulation {
         return now;
     }
 
-    /** Whether time is moving, so that scheduled tasks will run. */
+    /**
+     * Returns true during a call that advances virtual time, such as {@link #advance}, and so inside every scheduled
+     * task.
+     */
     public boolean isRunning() {
         return isRunning;
     }
