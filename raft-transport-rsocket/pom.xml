@@ -126,6 +126,7 @@
                         </goals>
                         <configuration>
                             <includes>
+                                <include>**/GroupBatchers.class</include>
                                 <include>**/InternalLocks.class</include>
                                 <include>**/LeakCheck.class</include>
                                 <include>META-INF/services/*</include>
