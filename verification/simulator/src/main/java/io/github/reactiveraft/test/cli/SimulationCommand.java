@@ -11,7 +11,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Runs something, tells people about it, and ends with one line for programs. */
 abstract sealed class SimulationCommand implements Callable<Integer>
-        permits SweepCommand, LabCommand, CrashPointsCommand, ReplayCommand {
+        permits SweepCommand, LabCommand, CrashPointsCommand, ReplayCommand, SearchCommand {
 
     private static final int PASSED = 0;
     private static final int FOUND = 1;

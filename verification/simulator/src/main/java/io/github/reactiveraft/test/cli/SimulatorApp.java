@@ -55,6 +55,7 @@ public final class SimulatorApp {
                 .addSubcommand(new LabCommand(engine, nanos))
                 .addSubcommand(new CrashPointsCommand(engine, nanos))
                 .addSubcommand(new ReplayCommand(engine))
+                .addSubcommand(new CommandLine(new SearchCommand(nanos)).setCaseInsensitiveEnumValuesAllowed(true))
                 .setParameterExceptionHandler((wrong, arguments) -> refuse(wrong));
     }
 

@@ -1,0 +1,130 @@
+package io.github.reactiveraft.test.search;
+
+import static io.github.reactiveraft.test.search.Entry.change;
+import static io.github.reactiveraft.test.search.Entry.command;
+import static io.github.reactiveraft.test.search.Entry.noop;
+import static io.github.reactiveraft.test.search.Names.A;
+import static io.github.reactiveraft.test.search.Names.B;
+import static io.github.reactiveraft.test.search.Names.C;
+
+import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.model.EntryId;
+import io.github.reactiveraft.api.model.HardState;
+import io.github.reactiveraft.api.model.Incarnation;
+import io.github.reactiveraft.api.model.Membership;
+import io.github.reactiveraft.api.model.SnapshotMeta;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The three disks from which a search starts. Each is a state that a correct cluster can reach, but often only in more
+ * steps than a search could take. All but the empty ones have the cluster's id, and a snapshot of entry 1/1.
+ */
+public final class Scenario {
+
+    private static final Membership ALL_VOTE = Names.voters(A, B, C);
+
+    private final String name;
+    private final List<Disk> disks;
+    private final int commitIndex;
+
+    /** @param commitIndex up to where the log of A was committed before the search begins */
+    private Scenario(String name, int commitIndex, Disk... disks) {
+        this.name = name;
+        this.commitIndex = commitIndex;
+        this.disks = List.of(disks);
+    }
+
+    /** Returns all scenarios. */
+    public static List<Scenario> all() {
+        return List.of(empty(), equalLogs(), differingLogs(), figure8(), joint(), snapshot(), damagedLog());
+    }
+
+    /**
+     * Returns the scenario of this name.
+     *
+     * @throws IllegalArgumentException if there is none
+     */
+    public static Scenario named(String name) {
+        return all().stream()
+                .filter(scenario -> scenario.name.equals(name))
+                .findFirst()
+                .orElseThrow(() ->
+                        new IllegalArgumentException("There is no scenario '" + name + "'; choose one of " + all()));
+    }
+
+    /** The members have never met, and their cluster gets no id. */
+    static Scenario empty() {
+        return new Scenario("empty", 0, Disk.EMPTY, Disk.EMPTY, Disk.EMPTY);
+    }
+
+    /** The members differ only in their names, so the search gets farthest from here. */
+    static Scenario equalLogs() {
+        return new Scenario("equal-logs", 1, prepare(A, 2, A), prepare(B, 2, B), prepare(C, 2, C));
+    }
+
+    /** C led term 1 and appended two commands that nobody received. Then A committed 2/2 with B. */
+    static Scenario differingLogs() {
+        return new Scenario(
+                "differing-logs",
+                2,
+                prepare(A, 2, A, noop(2)),
+                prepare(B, 2, A, noop(2)),
+                prepare(C, 2, null, command(1), command(1)));
+    }
+
+    /** Figure 8 (b) of the paper for three members: B elected first A and then C, and neither replicated its entry. */
+    static Scenario figure8() {
+        return new Scenario("figure-8", 1, prepare(A, 3, null, noop(2)), prepare(B, 3, C), prepare(C, 3, C, noop(3)));
+    }
+
+    /** A has appended a joint membership on the way to being the only voter. B and C have not received it. */
+    static Scenario joint() {
+        Entry joint = change(1, Names.joint(ALL_VOTE, Names.voters(A)));
+        return new Scenario("joint", 1, prepare(A, 1, A, joint), prepare(B, 1, A), prepare(C, 1, A));
+    }
+
+    /** A has committed 2/2 with B, and has replaced it by a snapshot. C has another entry at that index. */
+    static Scenario snapshot() {
+        Disk whole = prepare(A, 2, A, noop(2));
+        Disk compacted = new Disk(
+                true, whole.hardState(), new SnapshotMeta(new EntryId(2, 2), 0, ALL_VOTE), whole.log(), EntryId.NONE);
+        return new Scenario("snapshot", 2, compacted, prepare(B, 2, A, noop(2)), prepare(C, 2, null, command(1)));
+    }
+
+    /** A has committed 1/2 with B. Then damage removed that entry from the log of B. */
+    static Scenario damagedLog() {
+        Disk left = prepare(B, 1, A);
+        Disk damaged = new Disk(true, left.hardState(), left.snapshot(), left.log(), new EntryId(1, 2));
+        return new Scenario("damaged-log", 2, prepare(A, 1, A, command(1)), damaged, prepare(C, 1, A));
+    }
+
+    private static Disk prepare(NodeId self, long term, @Nullable NodeId votedFor, Entry... afterFirst) {
+        SortedMap<NodeId, Incarnation> met = new TreeMap<>();
+        Names.peersOf(self).forEach(peer -> met.put(peer, Names.INCARNATION));
+        List<Entry> log =
+                Stream.concat(Stream.of(noop(1)), Stream.of(afterFirst)).toList();
+        return new Disk(
+                true,
+                new HardState(term, votedFor, met),
+                new SnapshotMeta(new EntryId(1, 1), 0, ALL_VOTE),
+                log,
+                EntryId.NONE);
+    }
+
+    Disk disk(NodeId member) {
+        return disks.get(Names.indexOf(member));
+    }
+
+    List<Entry> committed() {
+        return disk(A).log().subList(0, commitIndex);
+    }
+
+    @Override
+    public String toString() {
+        return name;
+    }
+}

@@ -1,0 +1,43 @@
+package io.github.reactiveraft.test.search;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.model.EntryId;
+import io.github.reactiveraft.api.model.HardState;
+import io.github.reactiveraft.api.model.RaftResponse;
+import io.github.reactiveraft.core.protocol.Event;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Covers the two properties that no planted bug violates first. */
+class SafetyChecksTest {
+
+    @Test
+    void sameEntryAfterDifferentOnesViolatesLogMatching() {
+        MemberState one = member(Names.A, Entry.noop(1), Entry.noop(3));
+        MemberState other = member(Names.B, Entry.noop(2), Entry.noop(3));
+
+        assertThatThrownBy(() -> SafetyChecks.checkLogMatching(one, other))
+                .hasMessageStartingWith("Log Matching: A and B both have 3/2");
+    }
+
+    @Test
+    void leaderWhoseLogShrinksViolatesAppendOnly() {
+        MemberDriver leader =
+                new MemberDriver(MemberState.start(Names.A, Scenario.equalLogs().disk(Names.A)));
+        leader.winPreVote();
+        leader.finishAllWrites();
+        leader.receive(new Message.Answer(Names.B, Names.A, 3, 0, 0, new RaftResponse.VoteReply(3, true)));
+        MemberState shorter = leader.state();
+        leader.step(new Event.Proposed(List.of(Entry.COMMAND), 0));
+
+        assertThatThrownBy(() -> SafetyChecks.checkStep(leader.state(), shorter))
+                .hasMessageStartingWith("Leader Append-Only");
+    }
+
+    private static MemberState member(NodeId name, Entry... log) {
+        return MemberState.start(
+                name, new Disk(false, HardState.INITIAL.inTerm(3, null), null, List.of(log), EntryId.NONE));
+    }
+}

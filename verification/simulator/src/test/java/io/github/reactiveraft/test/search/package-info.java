@@ -1,0 +1,4 @@
+@NullMarked
+package io.github.reactiveraft.test.search;
+
+import org.jspecify.annotations.NullMarked;
