@@ -210,10 +210,10 @@ public sealed interface Event {
      *
      * @param lastIndex of the leader's log; that entry has the leader's term
      */
-    record LeaderTold(long term, long lastIndex) implements Event {
+    record LeaderLogReported(long term, long lastIndex) implements Event {
         @Override
         public void dispatch(Handler handler) {
-            handler.onLeaderTold(this);
+            handler.onLeaderLogReported(this);
         }
     }
 
@@ -268,10 +268,10 @@ public sealed interface Event {
     }
 
     /** A member introduced itself. The core records its incarnation, and accepts no other one from now on. */
-    record PeerMet(Sender from) implements Event {
+    record PeerIntroduced(Sender from) implements Event {
         @Override
         public void dispatch(Handler handler) {
-            handler.onPeerMet(this);
+            handler.onPeerIntroduced(this);
         }
     }
 
@@ -279,10 +279,10 @@ public sealed interface Event {
      * A node that is no member here belongs to the same cluster all the same: it was bootstrapped with the same
      * members. This node may not have the entry yet that admitted it, and so must not refuse its requests.
      */
-    record RelativeMet(NodeId node) implements Event {
+    record SameBootstrapFound(NodeId node) implements Event {
         @Override
         public void dispatch(Handler handler) {
-            handler.onRelativeMet(this);
+            handler.onSameBootstrapFound(this);
         }
     }
 
@@ -290,10 +290,10 @@ public sealed interface Event {
      * Another member has told the membership as of an entry that is committed. This node may have missed that members
      * were re-added with other data.
      */
-    record MembershipTold(Sender from, EntryId committed, Membership membership) implements Event {
+    record MembershipReported(Sender from, EntryId committed, Membership membership) implements Event {
         @Override
         public void dispatch(Handler handler) {
-            handler.onMembershipTold(this);
+            handler.onMembershipReported(this);
         }
     }
 
@@ -367,13 +367,13 @@ public sealed interface Event {
 
         void onPersisted(Persisted event);
 
-        void onPeerMet(PeerMet event);
+        void onPeerIntroduced(PeerIntroduced event);
 
-        void onLeaderTold(LeaderTold event);
+        void onLeaderLogReported(LeaderLogReported event);
 
-        void onRelativeMet(RelativeMet event);
+        void onSameBootstrapFound(SameBootstrapFound event);
 
-        void onMembershipTold(MembershipTold event);
+        void onMembershipReported(MembershipReported event);
 
         void onHandshake(HandshakeReceived event);
 

@@ -15,7 +15,7 @@ import io.github.reactiveraft.core.protocol.Effect.RestartElectionTimer;
 import io.github.reactiveraft.core.protocol.Event.AppendReceived;
 import io.github.reactiveraft.core.protocol.Event.ContactLapsed;
 import io.github.reactiveraft.core.protocol.Event.EntriesFound;
-import io.github.reactiveraft.core.protocol.Event.LeaderTold;
+import io.github.reactiveraft.core.protocol.Event.LeaderLogReported;
 import org.jspecify.annotations.Nullable;
 
 /** How a follower handles a leader's requests (§5.3), and how long it trusts a leader (thesis §4.2.3). */
@@ -217,7 +217,7 @@ final class FollowerRules {
      * <p>Otherwise: C commits 2/6 with B, and damage removes it from B's log. A still leads term 1, and reports that
      * its log ends at 1/5. B ends its recovery and later votes for A, which overwrites 2/6.
      */
-    void onLeaderTold(LeaderTold event) {
+    void onLeaderLogReported(LeaderLogReported event) {
         if (state.isRecovering() && event.term() >= state.term()) {
             state.limitLastKnown(new EntryId(event.term(), event.lastIndex()));
         }

@@ -7,7 +7,7 @@ import io.github.reactiveraft.api.model.Member;
 import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.api.model.RaftResponse.Refused;
 import io.github.reactiveraft.api.model.Sender;
-import io.github.reactiveraft.core.protocol.Event.MembershipTold;
+import io.github.reactiveraft.core.protocol.Event.MembershipReported;
 import io.github.reactiveraft.core.protocol.compat.FirstContactRules;
 import io.github.reactiveraft.core.protocol.compat.LocalState;
 import java.util.SortedMap;
@@ -41,8 +41,8 @@ final class LegacyIdentityRules {
         return firstContact.refusal(own(), from) == null;
     }
 
-    void onMembershipTold(MembershipTold event) {
-        firstContact.onMembershipTold(own(), event.from(), event.committed(), event.membership());
+    void onMembershipReported(MembershipReported event) {
+        firstContact.onMembershipReported(own(), event.from(), event.committed(), event.membership());
     }
 
     void addRelative(NodeId node) {

@@ -14,16 +14,16 @@ import io.github.reactiveraft.core.protocol.Event.EntriesFound;
 import io.github.reactiveraft.core.protocol.Event.HandoverAsked;
 import io.github.reactiveraft.core.protocol.Event.HandoverLapsed;
 import io.github.reactiveraft.core.protocol.Event.InstallReceived;
-import io.github.reactiveraft.core.protocol.Event.LeaderTold;
+import io.github.reactiveraft.core.protocol.Event.LeaderLogReported;
 import io.github.reactiveraft.core.protocol.Event.MembershipProposed;
-import io.github.reactiveraft.core.protocol.Event.MembershipTold;
-import io.github.reactiveraft.core.protocol.Event.PeerMet;
+import io.github.reactiveraft.core.protocol.Event.MembershipReported;
+import io.github.reactiveraft.core.protocol.Event.PeerIntroduced;
 import io.github.reactiveraft.core.protocol.Event.Persisted;
 import io.github.reactiveraft.core.protocol.Event.PreVoteReceived;
 import io.github.reactiveraft.core.protocol.Event.Proposed;
 import io.github.reactiveraft.core.protocol.Event.QuorumLost;
 import io.github.reactiveraft.core.protocol.Event.ReadsAsked;
-import io.github.reactiveraft.core.protocol.Event.RelativeMet;
+import io.github.reactiveraft.core.protocol.Event.SameBootstrapFound;
 import io.github.reactiveraft.core.protocol.Event.SnapshotStaged;
 import io.github.reactiveraft.core.protocol.Event.SnapshotTaken;
 import io.github.reactiveraft.core.protocol.Event.TimeoutNowReceived;
@@ -218,23 +218,23 @@ public final class RaftCore {
         }
 
         @Override
-        public void onLeaderTold(LeaderTold event) {
-            follower.onLeaderTold(event);
+        public void onLeaderLogReported(LeaderLogReported event) {
+            follower.onLeaderLogReported(event);
         }
 
         @Override
-        public void onPeerMet(PeerMet event) {
+        public void onPeerIntroduced(PeerIntroduced event) {
             identities.recognise(event.from());
         }
 
         @Override
-        public void onRelativeMet(RelativeMet event) {
+        public void onSameBootstrapFound(SameBootstrapFound event) {
             legacy.addRelative(event.node());
         }
 
         @Override
-        public void onMembershipTold(MembershipTold event) {
-            legacy.onMembershipTold(event);
+        public void onMembershipReported(MembershipReported event) {
+            legacy.onMembershipReported(event);
         }
 
         @Override

@@ -25,7 +25,7 @@ import io.github.reactiveraft.api.model.RaftResponse.VoteReply;
 import io.github.reactiveraft.api.model.Recovered;
 import io.github.reactiveraft.core.protocol.Event.ElectionTimeout;
 import io.github.reactiveraft.core.protocol.Event.EntriesFound;
-import io.github.reactiveraft.core.protocol.Event.LeaderTold;
+import io.github.reactiveraft.core.protocol.Event.LeaderLogReported;
 import io.github.reactiveraft.core.protocol.Event.Persisted;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
@@ -145,7 +145,7 @@ class DamagedLogTest {
     void recoveryOfAnUnknownExtentEndsWhereTheLeadersLogDoes() {
         RaftCore endless = lacking(id(4, Long.MAX_VALUE));
         endless.step(append(7, N2, 4, id(1, 2), 0, entries(3, 2, 4)));
-        endless.step(new LeaderTold(4, 5));
+        endless.step(new LeaderLogReported(4, 5));
         endless.step(new Persisted(1));
         assertThat(endless.view().lastKnown()).as("4 of 5 are on disk").isEqualTo(id(4, 5));
 
@@ -162,7 +162,7 @@ class DamagedLogTest {
         endless.step(new Persisted(1));
         assertThat(endless.view().isRecovering()).isTrue();
 
-        endless.step(new LeaderTold(4, 4));
+        endless.step(new LeaderLogReported(4, 4));
 
         assertThat(endless.view().isRecovering()).isFalse();
     }
@@ -172,14 +172,14 @@ class DamagedLogTest {
     void leaderOfAnEarlierTermHasNoSay() {
         RaftCore endless = lacking(id(4, Long.MAX_VALUE));
 
-        endless.step(new LeaderTold(3, 2));
+        endless.step(new LeaderLogReported(3, 2));
 
         assertThat(endless.view().lastKnown()).isEqualTo(id(4, Long.MAX_VALUE));
     }
 
     @Test
     void leadersWordAddsNothingToWhatIsLacking() {
-        core.step(new LeaderTold(4, 9));
+        core.step(new LeaderLogReported(4, 9));
 
         assertThat(core.view().lastKnown()).isEqualTo(id(2, 5));
     }
@@ -188,7 +188,7 @@ class DamagedLogTest {
     void nodeThatLacksNothingIsPutInNoRecovery() {
         RaftCore whole = Fixture.follower(3, 4, 1, 1);
 
-        whole.step(new LeaderTold(4, 9));
+        whole.step(new LeaderLogReported(4, 9));
 
         assertThat(whole.view().isRecovering()).isFalse();
     }

@@ -25,7 +25,7 @@ import io.github.reactiveraft.api.model.RaftResponse.Refused.Reason;
 import io.github.reactiveraft.api.model.RaftResponse.VoteReply;
 import io.github.reactiveraft.api.model.Recovered;
 import io.github.reactiveraft.api.model.TermRun;
-import io.github.reactiveraft.core.protocol.Event.RelativeMet;
+import io.github.reactiveraft.core.protocol.Event.SameBootstrapFound;
 import io.github.reactiveraft.core.protocol.Event.TimeoutNowReceived;
 import java.util.List;
 import java.util.Map;
@@ -88,7 +88,7 @@ class EraTest {
         requireRefused(core, Reason.SUPERSEDED, requests(N2, 900));
 
         // They were bootstrapped with the same members, as this one was.
-        core.step(new RelativeMet(N2));
+        core.step(new SameBootstrapFound(N2));
         requireRefused(core, Reason.SUPERSEDED, requests(N2, 900));
     }
 
@@ -96,7 +96,7 @@ class EraTest {
     @Test
     void twoThatWentOnWithoutEachOtherStayApart() {
         RaftCore core = survivor();
-        core.step(new RelativeMet(N2));
+        core.step(new SameBootstrapFound(N2));
 
         requireRefused(core, Reason.SENDER, requests(N2, OTHER_TERM));
     }

@@ -39,7 +39,7 @@ import io.github.reactiveraft.core.protocol.Event.AppendAnswered;
 import io.github.reactiveraft.core.protocol.Event.AppendReceived;
 import io.github.reactiveraft.core.protocol.Event.BallotClosed;
 import io.github.reactiveraft.core.protocol.Event.ElectionTimeout;
-import io.github.reactiveraft.core.protocol.Event.PeerMet;
+import io.github.reactiveraft.core.protocol.Event.PeerIntroduced;
 import io.github.reactiveraft.core.protocol.Event.Persisted;
 import io.github.reactiveraft.core.protocol.Event.PreVoteReceived;
 import io.github.reactiveraft.core.protocol.Event.VoteReceived;
@@ -151,10 +151,10 @@ class IncarnationTest {
     void introductionIsWrittenOnceAndHoldsAgainstAnother() {
         RaftCore core = follower(3, HardState.INITIAL);
 
-        List<Effect> met = core.step(new PeerMet(new Sender(N2, Incarnation.of(2))));
-        List<Effect> again = core.step(new PeerMet(new Sender(N2, Incarnation.of(2))));
-        List<Effect> replaced = core.step(new PeerMet(new Sender(N2, Incarnation.of(7))));
-        List<Effect> nobody = core.step(new PeerMet(new Sender(NodeId.of("nobody"), Incarnation.of(7))));
+        List<Effect> met = core.step(new PeerIntroduced(new Sender(N2, Incarnation.of(2))));
+        List<Effect> again = core.step(new PeerIntroduced(new Sender(N2, Incarnation.of(2))));
+        List<Effect> replaced = core.step(new PeerIntroduced(new Sender(N2, Incarnation.of(7))));
+        List<Effect> nobody = core.step(new PeerIntroduced(new Sender(NodeId.of("nobody"), Incarnation.of(7))));
 
         assertThat(met).containsExactly(persist(1, HardState.INITIAL.knowing(N2, Incarnation.of(2)), 0, NOTHING));
         assertThat(again).isEmpty();

@@ -159,7 +159,7 @@ final class LabMember implements Effect.Handler {
                         EntryId.NONE,
                         List.of(),
                         memberships));
-        Fixture.voters(Fixture.MOST_MEMBERS).voters().forEach(node -> started.step(new Event.RelativeMet(node)));
+        Fixture.voters(Fixture.MOST_MEMBERS).voters().forEach(node -> started.step(new Event.SameBootstrapFound(node)));
         return started;
     }
 

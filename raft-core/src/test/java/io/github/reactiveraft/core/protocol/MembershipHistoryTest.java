@@ -24,7 +24,7 @@ import io.github.reactiveraft.api.model.Sender;
 import io.github.reactiveraft.api.model.SnapshotMeta;
 import io.github.reactiveraft.core.protocol.Event.BallotClosed;
 import io.github.reactiveraft.core.protocol.Event.ElectionTimeout;
-import io.github.reactiveraft.core.protocol.Event.PeerMet;
+import io.github.reactiveraft.core.protocol.Event.PeerIntroduced;
 import io.github.reactiveraft.core.protocol.Event.Persisted;
 import io.github.reactiveraft.core.protocol.Event.SnapshotStaged;
 import io.github.reactiveraft.core.protocol.Event.SnapshotTaken;
@@ -108,11 +108,11 @@ class MembershipHistoryTest {
         follow(3, WITH_OTHER_N4);
         commit(2);
 
-        core.step(new PeerMet(other));
+        core.step(new PeerIntroduced(other));
         assertThat(core.view().recognises(other)).isTrue();
         assertThat(core.view().hasMet(sender(N4))).isTrue();
         commit(3);
-        core.step(new PeerMet(other));
+        core.step(new PeerIntroduced(other));
 
         assertThat(core.view().hasMet(other)).isTrue();
     }

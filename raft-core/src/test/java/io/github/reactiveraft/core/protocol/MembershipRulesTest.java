@@ -19,7 +19,7 @@ import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.api.model.Proposal;
 import io.github.reactiveraft.api.model.RaftResponse.Appended;
 import io.github.reactiveraft.core.protocol.Event.MembershipProposed;
-import io.github.reactiveraft.core.protocol.Event.PeerMet;
+import io.github.reactiveraft.core.protocol.Event.PeerIntroduced;
 import io.github.reactiveraft.core.protocol.Event.Persisted;
 import java.util.Collections;
 import java.util.List;
@@ -201,7 +201,7 @@ class MembershipRulesTest {
         Membership joint =
                 new Membership(new TreeSet<>(members.keySet()), voters(3).voters(), members, null);
 
-        core.step(new PeerMet(sender(newcomer)));
+        core.step(new PeerIntroduced(sender(newcomer)));
         assertThat(propose(joint)).isEqualTo(learning);
         replicate();
         assertThat(propose(joint).isJoint()).isTrue();
@@ -233,7 +233,7 @@ class MembershipRulesTest {
                 without,
                 new Membership(all.voters(), without.voters(), all.members(), null))) {
             settle(six, N2, N3, N4);
-            six.step(new PeerMet(sender(silent)));
+            six.step(new PeerIntroduced(sender(silent)));
             settle(six);
             SortedMap<NodeId, Member> members = six.view().membership().members();
             six.step(new MembershipProposed(

@@ -35,7 +35,7 @@ class MissedAdmissionTest {
     private void tell(Sender from) {
         SortedMap<NodeId, Member> members = new TreeMap<>(voters(3).members());
         members.put(N2, new Member("", 77));
-        core.step(new Event.MembershipTold(
+        core.step(new Event.MembershipReported(
                 from, ADMITTED, new Membership(voters(3).voters(), members)));
     }
 

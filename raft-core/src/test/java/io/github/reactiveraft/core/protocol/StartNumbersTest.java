@@ -28,7 +28,7 @@ import io.github.reactiveraft.core.protocol.Event.AppendAnswered;
 import io.github.reactiveraft.core.protocol.Event.AppendReceived;
 import io.github.reactiveraft.core.protocol.Event.BallotClosed;
 import io.github.reactiveraft.core.protocol.Event.ElectionTimeout;
-import io.github.reactiveraft.core.protocol.Event.PeerMet;
+import io.github.reactiveraft.core.protocol.Event.PeerIntroduced;
 import io.github.reactiveraft.core.protocol.Event.Persisted;
 import io.github.reactiveraft.core.protocol.Event.PreVoteReceived;
 import io.github.reactiveraft.core.protocol.Event.VoteReceived;
@@ -66,7 +66,7 @@ class StartNumbersTest {
                 .containsExactly(reply(8, SUPERSEDED));
         assertThat(core.step(new AppendReceived(9, n2(COPY), new AppendEntries(9, N2, EntryId.NONE, 0, entries(1, 9)))))
                 .containsExactly(reply(9, SUPERSEDED));
-        assertThat(core.step(new PeerMet(n2(COPY)))).isEmpty();
+        assertThat(core.step(new PeerIntroduced(n2(COPY)))).isEmpty();
         assertThat(core.view()).isEqualTo(before);
         assertThat(before.refusal(n2(COPY))).isEqualTo(SUPERSEDED);
     }
@@ -91,7 +91,7 @@ class StartNumbersTest {
         Incarnation third = SECOND.opened(1);
 
         List<Effect> effects = core.step(new PreVoteReceived(7, n2(third), new PreVote(5, N2, EntryId.NONE)));
-        List<Effect> earlier = core.step(new PeerMet(n2(SECOND)));
+        List<Effect> earlier = core.step(new PeerIntroduced(n2(SECOND)));
 
         assertThat(effects)
                 .containsExactly(persist(1, met.knowing(N2, third), 0, NOTHING, reply(7, new PreVoteReply(4, true))));

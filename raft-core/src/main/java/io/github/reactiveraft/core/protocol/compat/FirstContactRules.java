@@ -112,7 +112,7 @@ public final class FirstContactRules {
      * <p>Otherwise: A and B lose their disks and bootstrap again. They tell C that they were re-added, and then
      * overwrite the only log that is left.
      */
-    public void onMembershipTold(LocalState own, Sender from, EntryId committed, Membership membership) {
+    public void onMembershipReported(LocalState own, Sender from, EntryId committed, Membership membership) {
         boolean isBelieved = own.membership().hasMember(from.node()) && refusal(own, from) == null && wasMet(own, from);
         if (isBelieved && committed.compareTo(toldAt) > 0) {
             told = membership;

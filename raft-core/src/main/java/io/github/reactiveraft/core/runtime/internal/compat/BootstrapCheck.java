@@ -17,7 +17,7 @@ import io.github.reactiveraft.api.spi.PeerReply;
 import io.github.reactiveraft.api.spi.RaftTransport;
 import io.github.reactiveraft.core.protocol.Event;
 import io.github.reactiveraft.core.protocol.Event.QuorumLost;
-import io.github.reactiveraft.core.protocol.Event.RelativeMet;
+import io.github.reactiveraft.core.protocol.Event.SameBootstrapFound;
 import io.github.reactiveraft.core.protocol.RaftView;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.loop.RaftLoop;
@@ -198,7 +198,7 @@ public final class BootstrapCheck {
         if (own.members().equals(theirs) || Membership.NONE.equals(theirs)) {
             others.remove(node);
             if (!loop.view().membership().hasMember(node)) {
-                loop.emit(new RelativeMet(node));
+                loop.emit(new SameBootstrapFound(node));
             }
         } else if (others.containsKey(node) || others.size() < MAX_OTHERS) {
             Optional<Founding> before = others.put(node, founding);

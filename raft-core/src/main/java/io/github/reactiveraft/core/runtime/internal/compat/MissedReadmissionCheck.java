@@ -77,7 +77,7 @@ public final class MissedReadmissionCheck {
         }
         try {
             ByteBuffer in = answer.payload().buffer();
-            return new Event.MembershipTold(
+            return new Event.MembershipReported(
                     reply.from(), new EntryId(in.getLong(), in.getLong()), MembershipCodec.decode(in));
         } catch (IllegalArgumentException | BufferUnderflowException malformed) {
             LOG.warn(

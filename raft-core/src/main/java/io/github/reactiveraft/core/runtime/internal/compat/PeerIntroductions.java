@@ -5,7 +5,7 @@ import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.api.model.RaftRequest.GetStatus;
 import io.github.reactiveraft.api.model.RaftResponse.Status;
 import io.github.reactiveraft.core.protocol.Event;
-import io.github.reactiveraft.core.protocol.Event.PeerMet;
+import io.github.reactiveraft.core.protocol.Event.PeerIntroduced;
 import io.github.reactiveraft.core.protocol.RaftView;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.peer.PeerClient;
@@ -70,7 +70,7 @@ public final class PeerIntroductions {
     private Mono<Event> meet(PeerClient peer) {
         Mono<Event> met = peer.ask(new GetStatus(), group.timing().electionTimeoutMax())
                 .filter(reply -> reply.response() instanceof Status)
-                .map(reply -> new PeerMet(reply.from()));
+                .map(reply -> new PeerIntroduced(reply.from()));
         return PeerRetry.askUntilAnswered(group, met);
     }
 }

@@ -20,7 +20,7 @@ import io.github.reactiveraft.api.spi.ClientGateway;
 import io.github.reactiveraft.api.spi.RequestHandler;
 import io.github.reactiveraft.core.protocol.Effect.Reply;
 import io.github.reactiveraft.core.protocol.Event;
-import io.github.reactiveraft.core.protocol.Event.PeerMet;
+import io.github.reactiveraft.core.protocol.Event.PeerIntroduced;
 import io.github.reactiveraft.core.protocol.RaftView;
 import io.github.reactiveraft.core.runtime.internal.diagnosis.DiskRefusalMessage;
 import io.github.reactiveraft.core.runtime.internal.loop.RaftLoop;
@@ -143,7 +143,7 @@ public final class InboundRpcs implements RequestHandler {
             Mono<RaftResponse> answer = Mono.fromSupplier(() -> toResponse(loop.view(), publisher.status()));
             Mono<RaftResponse> refusedOrEmpty = enter(sink -> {
                 waitingCount.decrementAndGet();
-                loop.step(new PeerMet(from));
+                loop.step(new PeerIntroduced(from));
                 sink.success();
             });
             return view.hasMet(from) ? answer : refusedOrEmpty.switchIfEmpty(answer);

@@ -5,7 +5,7 @@ import io.github.reactiveraft.api.model.RaftRequest.GetStatus;
 import io.github.reactiveraft.api.model.RaftResponse.Status;
 import io.github.reactiveraft.api.spi.PeerReply;
 import io.github.reactiveraft.core.protocol.Event;
-import io.github.reactiveraft.core.protocol.Event.LeaderTold;
+import io.github.reactiveraft.core.protocol.Event.LeaderLogReported;
 import io.github.reactiveraft.core.protocol.RaftView;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.group.GroupStorage;
@@ -61,7 +61,7 @@ public final class MissingTailProbe {
 
     private static Mono<Event> event(PeerReply reply) {
         return reply.response() instanceof Status status && status.role() == Role.LEADER
-                ? Mono.just(new LeaderTold(status.term(), status.lastIndex()))
+                ? Mono.just(new LeaderLogReported(status.term(), status.lastIndex()))
                 : Mono.empty();
     }
 

@@ -10,7 +10,7 @@ import io.github.reactiveraft.api.model.EntryId;
 import io.github.reactiveraft.api.model.RaftRequest.GetStatus;
 import io.github.reactiveraft.api.model.RaftResponse.Status;
 import io.github.reactiveraft.core.protocol.Event;
-import io.github.reactiveraft.core.protocol.Event.LeaderTold;
+import io.github.reactiveraft.core.protocol.Event.LeaderLogReported;
 import io.github.reactiveraft.core.protocol.RaftView;
 import io.github.reactiveraft.core.protocol.ViewBuilder;
 import io.github.reactiveraft.core.runtime.Bench;
@@ -38,7 +38,7 @@ class MissingTailProbeTest {
         assertThat(bench.n3.calls()).isEmpty();
         bench.n2.last().answer(new Status(Role.LEADER, 7, N2, 9, 8, 8));
 
-        assertThat(told).containsExactly(new LeaderTold(7, 9));
+        assertThat(told).containsExactly(new LeaderLogReported(7, 9));
         assertThat(isOver).isFalse();
     }
 
