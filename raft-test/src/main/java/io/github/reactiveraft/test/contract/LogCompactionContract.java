@@ -54,7 +54,10 @@ interface LogCompactionContract extends StorageUnderTest {
                 storage, meta, SnapshotSteps.image(identity(), meta, state(meta.index(), 100)), Integer.MAX_VALUE);
     }
 
-    /** Checks that snapshots let old entries be deleted, but not those after the previous snapshot or the base (§7). */
+    /**
+     * Checks that a snapshot lets old entries be deleted (§7). The log must keep all entries after the previous
+     * snapshot, and all after the base that the adoption names.
+     */
     @Test
     default void adoptedSnapshotsLetTheLogBeforeThemGo() {
         LogStorage storage = full();
