@@ -244,4 +244,18 @@ class NoLeaderTest {
 
         cluster.assertNamed("n1", Cause.UNEXPLAINED, "n1").contains("though a majority answers");
     }
+
+    @Test
+    void leaderThatDoesNotReachThisMemberIsNamedBeforeAbsentMembers() {
+        cluster.members = new String[] {"n1", "n2", "n3", "n4", "n5"};
+        PeerException cut = new PeerException("no route", false, null);
+        List<String> others = List.of("n2", "n3", "n4", "n5");
+        cluster.start("n1");
+        others.forEach(other -> cluster.start(other, spec -> {}, ChangedPeers.failing("n1", cut)));
+        String leader = cluster.awaitLeader();
+        others.stream().filter(other -> !other.equals(leader)).forEach(follower -> cluster.cut("n1", follower));
+        cluster.advance(Duration.ofSeconds(5));
+
+        cluster.assertNamed("n1", Cause.ONE_WAY, leader).contains("nothing comes from " + leader);
+    }
 }

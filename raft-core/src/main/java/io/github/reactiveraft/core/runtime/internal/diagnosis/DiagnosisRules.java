@@ -11,6 +11,7 @@ import io.github.reactiveraft.api.model.RaftResponse.Status;
 import io.github.reactiveraft.api.spi.StorageException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -152,7 +153,31 @@ final class DiagnosisRules {
         if (facts.lostData() != null && first.compareTo(Cause.DATA_LOST) >= 0) {
             return about(Cause.DATA_LOST, facts.lostData());
         }
-        return name(situation, ordered);
+        // If the others have a leader, the connection to it is the one to repair.
+        return unheardLeader(situation)
+                .filter(found -> own.isEmpty() && Collections.disjoint(found.members(), membersOf(others)))
+                .orElseGet(() -> name(
+                        situation,
+                        ordered.stream()
+                                .sorted(Comparator.comparing(problem -> !(own.isEmpty() && isLedBy(problem.member()))))
+                                .toList()));
+    }
+
+    /** A member answers that it leads, but its own requests do not arrive. */
+    private Optional<Diagnosis> unheardLeader(String situation) {
+        for (MemberFacts member : facts.members()) {
+            Status known = member.contact().status();
+            if (known != null
+                    && known.role() == Role.LEADER
+                    && (member.contact().isDenying() || facts.isElectionOverdue())) {
+                return Optional.of(new Diagnosis(
+                        Cause.ONE_WAY,
+                        List.of(member.id()),
+                        situation + "nothing comes from " + member.id() + ", which leads the others: check on "
+                                + member.id() + " that it can reach " + self + " at " + facts.address()));
+            }
+        }
+        return Optional.empty();
     }
 
     /** A majority could elect a leader, and still this node has none. */
@@ -160,17 +185,9 @@ final class DiagnosisRules {
         if (facts.wrongMembers() != null) {
             return about(Cause.DIFFERENT_MEMBERS, facts.wrongMembers());
         }
-        for (MemberFacts member : facts.members()) {
-            Status known = member.contact().status();
-            if (known != null
-                    && known.role() == Role.LEADER
-                    && (member.contact().isDenying() || facts.isElectionOverdue())) {
-                return new Diagnosis(
-                        Cause.ONE_WAY,
-                        List.of(member.id()),
-                        situation + "nothing comes from " + member.id() + ", which leads the others: check on "
-                                + member.id() + " that it can reach " + self + " at " + facts.address());
-            }
+        Optional<Diagnosis> unheard = unheardLeader(situation);
+        if (unheard.isPresent()) {
+            return unheard.get();
         }
         if (facts.lostData() != null) {
             return about(Cause.DATA_LOST, facts.lostData());
