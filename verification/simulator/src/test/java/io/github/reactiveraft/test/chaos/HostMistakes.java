@@ -109,7 +109,7 @@ final class HostMistakes {
                             journal.guard(() -> false);
                         },
                         () -> {
-                            journal.replaceBy(aside.get());
+                            journal.replaceBy(Objects.requireNonNull(aside.get()));
                             journal.guard(() -> true);
                             journal.disk().mend();
                         });
