@@ -1,6 +1,8 @@
 package io.github.reactiveraft.core.runtime.internal.node;
 
 import io.github.reactiveraft.api.Codec;
+import io.github.reactiveraft.api.Diagnosis;
+import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftStatus;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.Membership;
@@ -92,6 +94,10 @@ public final class Reporter {
     }
 
     Mono<List<MemberReport>> ofAllMembers() {
+        if (isOfCatalog && diagnosis.diagnose(publisher.status()).cause() == Diagnosis.Cause.REMOVED) {
+            return Mono.error(new RaftException.Unavailable(
+                    group.self() + " was removed, so its list of hosts may be outdated: ask another host"));
+        }
         return Flux.fromIterable(peers.members())
                 .flatMap(Reporter::ask, Membership.MAX_MEMBERS)
                 .mergeWith(own())
