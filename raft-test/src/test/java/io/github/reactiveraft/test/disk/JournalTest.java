@@ -314,4 +314,26 @@ class JournalTest {
         log.storage()
                 .write(List.of(new LogWrite(null, new SnapshotAdoption(meta, last, false), 0, EntryBatch.empty())));
     }
+
+    @Test
+    void logWithoutAMarkHidesNoDamageFromTheOthers() throws IOException {
+        JournalHost host = busy();
+        host.logs.get(0).storage().releaseBuffers();
+        host.restart(CrashDisk::kill);
+        try (DiskFile file = host.journals.open(host.journals.names("").get(0), false)) {
+            file.truncate(512);
+        }
+
+        assertThat(host.logs).map(JournalTest::isDoubtful).containsExactly(false, true, true);
+    }
+
+    @Test
+    void unreadableJournalStopsNoLogThatHasLeftIt() {
+        JournalHost host = busy();
+        host.logs.get(0).storage().releaseBuffers();
+        host.restart(CrashDisk::kill);
+        host.journals.failRead();
+
+        assertThat(host.logs).noneMatch(JournalTest::isDoubtful);
+    }
 }

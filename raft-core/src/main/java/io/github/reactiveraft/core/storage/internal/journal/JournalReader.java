@@ -17,19 +17,23 @@ import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.regex.Matcher;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Finds what the journals in one directory have for a log. It scans each file once, however many logs ask. Blocks. */
 public final class JournalReader {
 
+    private static final Logger LOG = LoggerFactory.getLogger(JournalReader.class);
+
     private static final int SCAN_BYTES = 256 * 1024;
 
     private final Disk journals;
-    private final Map<Long, JournalScan> scans = new TreeMap<>();
+    private final Map<JournalMark, JournalScan> scans = new LinkedHashMap<>();
 
     /** The files that were there before this process could create one. */
     private @Nullable List<String> formerFiles;
@@ -93,6 +97,13 @@ public final class JournalReader {
                     segment = found.segment();
                 } catch (NoSuchFileException deleted) {
                     // No mark has named it.
+                } catch (IOException unreadable) {
+                    LOG.warn(
+                            "Cannot read {}. {} has no {}, and so goes on without it",
+                            journals.locate(name),
+                            log.locate(""),
+                            JournalMark.NAME,
+                            unreadable);
                 }
             }
         }
@@ -169,11 +180,13 @@ public final class JournalReader {
     }
 
     private synchronized JournalScan scan(DiskFile file, JournalMark mark) throws IOException {
-        JournalScan scan = scans.get(mark.journalId());
+        // A scan that has assumed another length cannot tell whether the file was cut off.
+        JournalMark key = new JournalMark(mark.journalId(), mark.journalBytes(), 0);
+        JournalScan scan = scans.get(key);
         if (scan == null) {
             scan = JournalScan.of(file, mark);
             if (scan.damagedUpTo() == 0) {
-                scans.put(mark.journalId(), scan);
+                scans.put(key, scan);
             }
         }
         return scan;
