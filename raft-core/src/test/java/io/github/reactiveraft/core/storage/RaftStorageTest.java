@@ -105,15 +105,15 @@ class RaftStorageTest {
                 "snapshot-0000000000000000003-0000000000000000005.snap")) {
             Path data = directory.resolve(name + "-case");
             GoldenFiles.write(data);
-            setVersion(data.resolve(name), 4);
+            setVersion(data.resolve(name), 5);
 
             LogStorage storage = RaftStorage.in(data).log();
 
             assertThatThrownBy(() -> storage.open(GoldenFiles.IDENTITY))
                     .isInstanceOfSatisfying(
                             StorageException.class, e -> assertThat(e.reason()).isEqualTo(Reason.VERSION))
-                    .hasMessageStartingWith(data.resolve(name) + " has format version 4, but this release reads only "
-                            + (name.equals("identity") || name.startsWith("snapshot") ? "1 to 3." : "1."));
+                    .hasMessageStartingWith(data.resolve(name) + " has format version 5, but this release reads only "
+                            + (name.equals("identity") ? "1 to 4." : name.startsWith("snapshot") ? "1 to 3." : "1."));
         }
     }
 
