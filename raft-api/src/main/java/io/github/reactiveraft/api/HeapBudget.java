@@ -63,4 +63,9 @@ public interface HeapBudget {
      * Reports to the node whether the state machine's own quota is full. While it is, {@link Health#reason} says so.
      */
     default void quotaFull(boolean isFull) {}
+
+    /** Returns whether a quota counts as full. It does from 99 %, because a command that would exceed it is refused. */
+    static boolean isQuotaFull(long usedBytes, long quotaBytes) {
+        return quotaBytes > 0 && usedBytes >= quotaBytes - quotaBytes / 100;
+    }
 }

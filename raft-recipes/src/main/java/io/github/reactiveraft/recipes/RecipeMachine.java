@@ -6,7 +6,6 @@ import io.github.reactiveraft.api.HeapBudget;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.api.Wakeup;
-import io.github.reactiveraft.api.session.MemberReport;
 import io.github.reactiveraft.recipes.MessageTypes.Command;
 import io.github.reactiveraft.recipes.MessageTypes.Event;
 import io.github.reactiveraft.recipes.MessageTypes.Query;
@@ -167,7 +166,7 @@ public final class RecipeMachine
     private void publishUsage() {
         usage = QuotaRules.usage(store);
         budget.resize(usage.usedBytes());
-        budget.quotaFull(MemberReport.isQuotaFull(usage.usedBytes(), usage.quotaBytes()));
+        budget.quotaFull(HeapBudget.isQuotaFull(usage.usedBytes(), usage.quotaBytes()));
     }
 
     @Override

@@ -159,9 +159,4 @@ public record MemberReport(
         }
         return Collections.unmodifiableSortedMap(figures);
     }
-
-    /** A quota counts as full from 99 %, because a command that would exceed it is refused. */
-    public static boolean isQuotaFull(long usedBytes, long quotaBytes) {
-        return quotaBytes > 0 && usedBytes >= quotaBytes - quotaBytes / 100;
-    }
 }

@@ -2,6 +2,7 @@ package io.github.reactiveraft.cli.connection;
 
 import io.github.reactiveraft.api.Diagnosis;
 import io.github.reactiveraft.api.Diagnosis.Cause;
+import io.github.reactiveraft.api.HeapBudget;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.host.GroupStatus;
 import io.github.reactiveraft.api.host.HostAdmin;
@@ -132,7 +133,7 @@ final class Findings {
                                     ? ". 'raft service" + option + "' shows what takes it"
                                     : " of each member"),
                     true,
-                    MemberReport.isQuotaFull(group.figures().getOrDefault("used", 0L), quota)));
+                    HeapBudget.isQuotaFull(group.figures().getOrDefault("used", 0L), quota)));
         }
         if (group.runsService() && group.figures().getOrDefault("failed", 0L) > 0) {
             add.accept(" has failed work: see 'raft failed" + option + "'", true);

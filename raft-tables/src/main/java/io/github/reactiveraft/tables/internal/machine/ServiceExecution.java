@@ -2,7 +2,6 @@ package io.github.reactiveraft.tables.internal.machine;
 
 import io.github.reactiveraft.api.HeapBudget;
 import io.github.reactiveraft.api.LeaderExecution;
-import io.github.reactiveraft.api.session.MemberReport;
 import io.github.reactiveraft.tables.internal.protocol.JsonMessage;
 import io.github.reactiveraft.tables.internal.protocol.Outcomes;
 import io.github.reactiveraft.tables.internal.schema.Definition;
@@ -68,8 +67,8 @@ final class ServiceExecution implements LeaderExecution {
         budget.resize(byteCount);
         long quota = present.binding().schema().quota();
         // The first figure is an upper bound, and costs less.
-        budget.quotaFull(MemberReport.isQuotaFull(present.byteCount(), quota)
-                && MemberReport.isQuotaFull(Capacity.usedBytes(present), quota));
+        budget.quotaFull(HeapBudget.isQuotaFull(present.byteCount(), quota)
+                && HeapBudget.isQuotaFull(Capacity.usedBytes(present), quota));
         isRolledBack = present.binding().isRolledBack();
         isNew = present.binding().schema().revision() == 0;
         compactionIndex = present.log()
