@@ -195,6 +195,13 @@ final class DiagnosisRules {
         if (!own.isEmpty()) {
             return name(situation, own);
         }
+        // A leader that gets no answers is still heard now and then, so no election would ever seem overdue.
+        List<MemberProblem> oneWay = others.stream()
+                .filter(problem -> problem.cause() == Cause.ONE_WAY)
+                .toList();
+        if (!facts.isElectionOverdue() && !oneWay.isEmpty()) {
+            return name(situation, oneWay);
+        }
         if (!facts.isElectionOverdue()) {
             return new Diagnosis(
                     Cause.ELECTION,

@@ -110,4 +110,15 @@ class DiagnosisRulesTest {
                         "n1 leads, but n3 at a3 (refused) and n5 at a5 (refused) have not answered for 12 s: start n3"
                                 + " and n5 again, or fix the network");
     }
+
+    @Test
+    void memberThatIsHeardButNotReachedIsNamedBeforeAnElectionIsOverdue() {
+        PeerFacts oneWay =
+                new PeerFacts(true, true, Duration.ofSeconds(12), null, null, null, null, false, false, null);
+
+        Diagnosis diagnosis = withoutLeader(StorageHealth.OK, oneWay, well, well, well);
+
+        assertThat(diagnosis.cause()).isEqualTo(Cause.ONE_WAY);
+        assertThat(diagnosis.members()).containsExactly(NodeId.of("n2"));
+    }
 }
