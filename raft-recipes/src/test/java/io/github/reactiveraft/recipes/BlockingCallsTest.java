@@ -6,8 +6,10 @@ import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.RaftNode;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -66,8 +68,12 @@ class BlockingCallsTest {
 
     @Test
     void allEnclosingLeasesOutlastACallThatWasGivenUp() {
-        var outcome = recipes.locks("a", "b").guard(givenUp).toFuture();
+        List<Lease> held = new CopyOnWriteArrayList<>();
+        var outcome = recipes.locks("a", "b")
+                .guard(leases -> givenUp.doFirst(() -> held.addAll(leases.values())))
+                .toFuture();
         giveUp();
+        assertThat(held).hasSize(2).allMatch(lease -> lease.calls().running().isPresent());
 
         assertThat(outcome.join()).isEqualTo("pending");
         assertHeldUntilTheCallReturns(other.lock("a"), other.lock("b"));
