@@ -9,7 +9,7 @@ import io.github.reactiveraft.test.sim.SimCluster;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.SplittableRandom;
-import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.reactivestreams.Publisher;
 import reactor.core.Disposable;
@@ -112,12 +112,24 @@ final class LimitsRun {
         cluster.simulation().note("The members get the release " + release);
         for (int node = 0; node < cluster.size(); node++) {
             int restarted = node;
-            machines.world()
-                    .schedule(
-                            () -> machines.crash(restarted, false),
-                            random.nextLong(plan.duration().toMillis() / 16),
-                            TimeUnit.MILLISECONDS);
+            Duration delay = Duration.ofMillis(random.nextLong(plan.duration().toMillis() / 16));
+            start(Mono.delay(delay, machines.world())
+                    .or(removal(node))
+                    .doOnNext(due -> machines.crash(restarted, false)));
         }
+    }
+
+    /**
+     * A member that was just removed still gets entries, but no switch waits for it. With its old release it would
+     * stop, and rightly so.
+     */
+    private Mono<Long> removal(int node) {
+        BooleanSupplier isOutside = () -> cluster.checks().isOutside(cluster.id(node));
+        return isOutside.getAsBoolean()
+                ? Mono.never()
+                : Flux.interval(Duration.ofMillis(1), machines.world())
+                        .filter(tick -> isOutside.getAsBoolean())
+                        .next();
     }
 
     private StateMachine<ServiceMessage, ServiceMessage, ServiceMessage> machine() {
