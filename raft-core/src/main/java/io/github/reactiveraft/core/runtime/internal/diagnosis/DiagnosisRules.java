@@ -159,7 +159,7 @@ final class DiagnosisRules {
                 .orElseGet(() -> name(
                         situation,
                         ordered.stream()
-                                .sorted(Comparator.comparing(problem -> !(own.isEmpty() && isLedBy(problem.member()))))
+                                .sorted(Comparator.comparing(problem -> !(own.isEmpty() && isCutOffLeader(problem))))
                                 .toList()));
     }
 
@@ -216,6 +216,10 @@ final class DiagnosisRules {
                         self + " has had no leader for " + DiagnosisPhrases.duration(facts.leaderless())
                                 + ", though a majority answers: look at the log output of all members")
                 : name(situation, cutOff);
+    }
+
+    private boolean isCutOffLeader(MemberProblem problem) {
+        return (problem.cause() == Cause.UNREACHABLE || problem.cause() == Cause.ONE_WAY) && isLedBy(problem.member());
     }
 
     /** Whether others follow this member, which this node does not reach. */
