@@ -263,6 +263,20 @@ class JournalTest {
     }
 
     @Test
+    void deletedMarkLosesNothingHoweverLateItsLogStarts() throws IOException {
+        JournalHost host = busy();
+        JournalMark.delete(host.logs.get(0).disk);
+        host.restart(this::cut);
+        host.logs.stream().skip(1).forEach(JournalHost.Log::open);
+        host.stop();
+
+        host.restart(CrashDisk::kill);
+        host.logs.forEach(JournalHost.Log::open);
+        host.stop();
+        assertThat(host.journals.names("")).isEmpty();
+    }
+
+    @Test
     void idleLogNeedsNoJournal() {
         JournalHost host = busy();
         host.logs.forEach(log -> log.storage().releaseBuffers());

@@ -9,6 +9,7 @@ import io.github.reactiveraft.core.storage.DiskFile;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -143,6 +144,16 @@ public final class HardStateFile implements Closeable {
     @Override
     public void close() throws IOException {
         file.close();
+    }
+
+    /** The latest start of a directory, which may be in use; empty if that cannot be told. */
+    public static Optional<Incarnation> lastStart(Disk disk) throws IOException {
+        try (DiskFile file = disk.open(NAME, false)) {
+            return file.size() == HardStateSlots.BYTES
+                    ? Optional.ofNullable(read(file, disk.locate(NAME)).newest())
+                            .map(HardStateSlot::incarnation)
+                    : Optional.empty();
+        }
     }
 
     private static HardStateSlots read(DiskFile file, String path) throws IOException {

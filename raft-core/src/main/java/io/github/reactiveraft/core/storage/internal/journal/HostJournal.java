@@ -3,13 +3,16 @@ package io.github.reactiveraft.core.storage.internal.journal;
 import io.github.reactiveraft.api.spi.NodeTime;
 import io.github.reactiveraft.api.spi.StorageException;
 import io.github.reactiveraft.core.storage.Disk;
+import io.github.reactiveraft.core.storage.internal.file.HardStateFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
@@ -23,7 +26,7 @@ import reactor.core.publisher.Mono;
  * serves them all. Their own segments are written and synced later; see {@code docs/internals/storage.md}.
  *
  * <p>A file is created when a log first asks for it, and is written until the host stops or anything fails. It is never
- * written again after that, and is deleted once no directory's {@link JournalMark} names it. For any thread.
+ * written again after that, and is deleted once no directory needs it. For any thread.
  */
 public final class HostJournal {
 
@@ -132,24 +135,31 @@ public final class HostJournal {
     }
 
     private void deleteUnneeded() {
-        reader.forgetScans();
         writers.removeIf(JournalWriter::isUnused);
         try {
             List<String> unneeded = new ArrayList<>(disk.list(""));
             unneeded.removeIf(JournalFile.NAME.asMatchPredicate().negate());
             writers.forEach(writer -> unneeded.remove(writer.name()));
+            Set<Long> unmarked = new HashSet<>();
             for (Disk replica : unneeded.isEmpty() ? List.<Disk>of() : storage.replicaDirectories()) {
-                if (replica.list("").contains(JournalMark.NAME)) {
+                List<String> names = replica.list("");
+                if (names.contains(JournalMark.NAME)) {
                     unneeded.remove(JournalMark.read(replica).journalName());
+                } else if (names.contains(HardStateFile.NAME)) {
+                    HardStateFile.lastStart(replica).map(JournalMark::logOf).ifPresent(unmarked::add);
                 }
                 // A mark that was just deleted must not come back after a power cut, when its journal is gone.
                 replica.forceDirectory("");
             }
             for (String name : unneeded) {
-                disk.delete(name);
+                // Somebody may have deleted the mark of a replica that has not started since.
+                if (!reader.hasRecords(name, unmarked)) {
+                    disk.delete(name);
+                }
             }
         } catch (IOException | StorageException failure) {
             LOG.info("Old journals stay in {} for now: {}", disk.locate(""), failure.toString());
         }
+        reader.forgetScans();
     }
 }

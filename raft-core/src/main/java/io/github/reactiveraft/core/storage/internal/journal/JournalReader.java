@@ -17,10 +17,11 @@ import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,7 +36,7 @@ public final class JournalReader {
     private final Disk journals;
     private final Map<JournalMark, JournalScan> scans = new LinkedHashMap<>();
 
-    /** The files that were there before this process could create one. */
+    /** The journals that were there before this process could create one. */
     private @Nullable List<String> formerFiles;
 
     public JournalReader(Disk journals) {
@@ -87,33 +88,47 @@ public final class JournalReader {
         List<EncodedFrames> frames = new ArrayList<>();
         String segment = "";
         for (String name : formerFiles()) {
-            Matcher journal = JournalFile.NAME.matcher(name);
-            if (journal.matches() && !name.endsWith(AtomicFile.TEMPORARY)) {
-                try (DiskFile file = journals.open(name, false)) {
-                    JournalMark mark = new JournalMark(
-                            Long.parseUnsignedLong(journal.group(1), 16), Math.toIntExact(file.size()), number);
-                    JournalReplay found = read(file, mark, Segment.inOrder(names));
-                    frames.addAll(found.frames());
-                    segment = found.segment();
-                } catch (NoSuchFileException deleted) {
-                    // No mark has named it.
-                } catch (IOException unreadable) {
-                    LOG.warn(
-                            "Cannot read {}. {} has no {}, and so goes on without it",
-                            journals.locate(name),
-                            log.locate(""),
-                            JournalMark.NAME,
-                            unreadable);
-                }
+            try (DiskFile file = journals.open(name, false)) {
+                JournalReplay found = read(file, assumedMark(name, file, number), Segment.inOrder(names));
+                frames.addAll(found.frames());
+                segment = found.segment();
+            } catch (NoSuchFileException deleted) {
+                // No directory needed it.
+            } catch (IOException unreadable) {
+                LOG.warn(
+                        "Cannot read {}. {} has no {}, and so goes on without it",
+                        journals.locate(name),
+                        log.locate(""),
+                        JournalMark.NAME,
+                        unreadable);
             }
         }
         return withZeros(log, owner, new JournalReplay(segment, frames, 0, "", false));
     }
 
+    /** Whether this journal is from an earlier process, and has records of any of these logs. */
+    boolean hasRecords(String name, Set<Long> logs) throws IOException {
+        if (!formerFiles().contains(name)) {
+            return false;
+        }
+        try (DiskFile file = journals.open(name, false)) {
+            return !Collections.disjoint(
+                    scan(file, assumedMark(name, file, 0)).byLog().keySet(), logs);
+        }
+    }
+
+    private static JournalMark assumedMark(String name, DiskFile file, long log) throws IOException {
+        long id = Long.parseUnsignedLong(JournalFile.NAME.matcher(name).replaceFirst("$1"), 16);
+        return new JournalMark(id, Math.toIntExact(file.size()), log);
+    }
+
     /** A host calls this before it creates a journal, because one that is being written cannot be scanned. */
     synchronized List<String> formerFiles() throws IOException {
         if (formerFiles == null) {
-            formerFiles = journals.list("");
+            formerFiles = journals.list("").stream()
+                    .filter(JournalFile.NAME.asMatchPredicate())
+                    .filter(name -> !name.endsWith(AtomicFile.TEMPORARY))
+                    .toList();
         }
         return formerFiles;
     }
