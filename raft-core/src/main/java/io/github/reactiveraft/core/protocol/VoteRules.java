@@ -34,13 +34,9 @@ final class VoteRules {
      */
     void onRequestVote(VoteReceived event) {
         RequestVote request = event.request();
-        Refused refusal =
-                identities.candidateRefusal(event.from(), request.candidate(), request.term(), request.lastEntry());
-        if (refusal != null) {
-            state.reply(event.rpcId(), refusal);
+        if (!admit(event.rpcId(), event.from(), request.candidate(), request.term(), request.lastEntry())) {
             return;
         }
-        identities.learn(event.from());
         boolean mayLeaveLeader = request.isHandover() || !state.isSticky();
         if (request.term() > state.term() && mayLeaveLeader) {
             roles.becomeFollower(request.term());
@@ -97,15 +93,22 @@ final class VoteRules {
      */
     void onPreVote(PreVoteReceived event) {
         PreVote request = event.request();
-        Refused refusal =
-                identities.candidateRefusal(event.from(), request.candidate(), request.term(), request.lastEntry());
-        if (refusal != null) {
-            state.reply(event.rpcId(), refusal);
+        if (!admit(event.rpcId(), event.from(), request.candidate(), request.term(), request.lastEntry())) {
             return;
         }
-        identities.learn(event.from());
         boolean isGranted =
                 request.term() > state.term() && isEligible(event.from(), request.lastEntry()) && !state.isSticky();
         state.reply(event.rpcId(), new PreVoteReply(state.term(), isGranted));
+    }
+
+    /** Answers with a refusal, and returns false, if the request must not be considered at all. */
+    private boolean admit(long rpcId, Sender from, NodeId candidate, long term, EntryId lastEntry) {
+        Refused refusal = identities.candidateRefusal(from, candidate, term, lastEntry);
+        if (refusal != null) {
+            state.reply(rpcId, refusal);
+            return false;
+        }
+        identities.learn(from);
+        return true;
     }
 }
