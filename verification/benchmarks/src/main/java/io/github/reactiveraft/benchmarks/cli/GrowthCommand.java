@@ -32,7 +32,7 @@ final class GrowthCommand extends Scenario {
     private int mib = 1024;
 
     @Option(names = "--seconds", description = "How long each point is measured.")
-    private int seconds = 4;
+    private int seconds = 10;
 
     @Mixin
     private WarmUp warmUp = new WarmUp();

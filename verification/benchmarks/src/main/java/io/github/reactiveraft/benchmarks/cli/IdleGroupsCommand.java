@@ -29,7 +29,7 @@ final class IdleGroupsCommand extends HostScenario {
     private List<Integer> steps = List.of(1, 100, 250, 500, 1000);
 
     @Option(names = "--seconds", description = "How long processor time is measured.")
-    private int seconds = 5;
+    private int seconds = 10;
 
     @Option(names = "--rounds", description = "How often a host is killed; a rival's at most once.")
     private int roundCount = 10;

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 
 /**
  * Markdown tables with a row for each system and a column for each point, in the order of their first samples. A cell
- * is the median of the samples; disturbed ones count only if there are no others.
+ * is the median of the samples that no other work has disturbed.
  *
  * @param origin a sentence that names the machine and the versions
  */
@@ -30,7 +30,7 @@ public record Report(List<Sample> samples, String origin) {
     public String text() {
         return String.join(
                 "\n",
-                "`*`: calls failed, stalled or were lost, or the machine had other work.\n",
+                "`*`: calls failed, stalled or were lost. `–`: there is no undisturbed sample.\n",
                 table("Thousands of operations per second", "opsPerSecond", 1_000),
                 table("Median latency in ms", "p50Millis", 1),
                 table("99th percentile of the latency in ms", "p99Millis", 1),
@@ -63,13 +63,12 @@ public record Report(List<Sample> samples, String origin) {
 
     private static String cell(List<Sample> all, String figure, double unit) {
         List<Sample> calm = all.stream().filter(sample -> !sample.isDisturbed()).toList();
-        List<Sample> counted = calm.isEmpty() ? all : calm;
-        double median = Statistics.median(counted, sample -> sample.figures().number(figure)) / unit;
+        double median = Statistics.median(calm, sample -> sample.figures().number(figure)) / unit;
+        String mark = all.stream().anyMatch(Sample::hasFailures) ? "*" : "";
         if (Double.isNaN(median)) {
-            return "–";
+            return "–" + mark;
         }
-        boolean isDoubtful = calm.isEmpty() || all.stream().anyMatch(Sample::hasFailures);
         String format = median >= 100 ? "%.0f" : median >= 10 ? "%.1f" : "%.2f";
-        return String.format(Locale.ROOT, format, median) + (isDoubtful ? "*" : "");
+        return String.format(Locale.ROOT, format, median) + mark;
     }
 }

@@ -35,14 +35,14 @@ class ResultsTest {
     }
 
     @Test
-    void disturbedSamplesCountOnlyWhereThereAreNoOthers() {
+    void disturbedSamplesNeverCount() {
         List<Sample> samples = List.of(
                 sample("ours", "small", 1_000, false),
                 sample("ours", "small", 9_000, true),
                 sample("ours", "small", 3_000, false),
                 sample("other", "small", 4_000, true));
 
-        assertThat(new Report(samples, "").text()).contains("| ours | 2.00 |\n| other | 4.00* |\n");
+        assertThat(new Report(samples, "").text()).contains("| ours | 2.00 |\n| other | – |\n");
     }
 
     @Test
