@@ -48,7 +48,7 @@ final class CandidateRules {
     }
 
     /**
-     * A node that has lost entries must not vote for itself, because it would deny that vote to an equal log.
+     * A node that has lost entries must not start an election, because its log may lack a committed entry.
      *
      * <p>Otherwise: A commits 1/5 with B, and damage removes it from B's log. C never had the entry, so it elects B,
      * which overwrites 1/5.

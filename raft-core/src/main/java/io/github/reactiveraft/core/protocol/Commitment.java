@@ -28,8 +28,9 @@ final class Commitment {
     /**
      * A new leader does not know matchIndex of any peer.
      *
-     * <p>If it kept them: B acknowledges index 9 to A in term 1, and C truncates A's log in term 2. A leads again, and
-     * counts B for an entry 3/9 that B has never seen.
+     * <p>If it kept them, with voters A to E: only B acknowledges 1/8 and 1/9 to A. D and E elect C, which replaces
+     * both by 2/8 in A's log. A leads again, and commits 3/9 with D's copy and B's old matchIndex. B, C and E can elect
+     * a leader without it.
      */
     void startCounting() {
         matchIndexes.clear();

@@ -79,7 +79,7 @@ final class FollowerRules {
     /**
      * Step 2: rejects the request unless the log has the entry before the new ones.
      *
-     * <p>Otherwise: B has 1/5 from a deposed leader, where the leader A has 2/5. B appends A's 2/6. When that is
+     * <p>Otherwise: B has 1/5 from its time as leader, where the leader A has 2/5. B appends A's 2/6. When that is
      * committed, B applies 1/5 and A applies 2/5.
      */
     private RaftResponse append(AppendEntries request) {
@@ -118,7 +118,7 @@ final class FollowerRules {
     /**
      * Step 5: takes the leader's commitIndex, but only as far as this request has verified the log.
      *
-     * <p>Otherwise: B has 1/5 from a deposed leader, and A has committed 2/5 with C. A's heartbeat names 1/4 as the
+     * <p>Otherwise: B has 1/5 from its time as leader, and A has committed 2/5 with C. A's heartbeat names 1/4 as the
      * previous entry, with commitIndex 5. B applies 1/5.
      */
     private void learnCommitIndex(AppendEntries request) {
@@ -191,8 +191,9 @@ final class FollowerRules {
     /**
      * The log must still end where the search for the entries began.
      *
-     * <p>Otherwise: B looks for the entries after 1/4, and finds 3/5 at A. Meanwhile the leader C replaces B's 1/4 by
-     * 2/4. B appends 3/5. Now A and B have the same entry after different ones, and no consistency check will notice.
+     * <p>Otherwise, with voters A to E: B looks for the entries after 1/4, and finds 3/5 at A. Meanwhile D and E elect
+     * C in term 4, which replaces B's 1/4 by 2/4. B appends 3/5. Now A and B have the same entry after different ones,
+     * and no consistency check will notice.
      */
     private boolean continuesLog(EntryId previous, EntryBatch entries) {
         return state.log().lastEntry().equals(previous)
@@ -203,8 +204,8 @@ final class FollowerRules {
     /**
      * A repair only brings back what the log had. Anything later must come from a leader, together with its term.
      *
-     * <p>Otherwise: B is in term 1 and has lost 1/5. It takes 1/5 and 2/6 from C. It still follows A, the deposed
-     * leader of term 1, which can now overwrite an entry of a later term.
+     * <p>Otherwise: B is in term 1 and has lost 1/5. It takes 1/5 and 2/6 from C. Its own term would not protect 2/6
+     * from the leader of term 1, so B violates an invariant and stops.
      */
     private boolean isWithinLostPart(EntryBatch entries) {
         return entries.lastTerm() <= state.term() && entries.lastId().compareTo(state.lastKnownEntry()) <= 0;

@@ -66,8 +66,9 @@ final class LeaderRules {
     /**
      * An answer counts only for the leadership that sent the request.
      *
-     * <p>Otherwise: B acknowledges index 9 to A in term 1, and the answer is delayed. C truncates A's log in term 2. A
-     * leads again, appends 3/9, and commits it with the old answer, though no other member has it.
+     * <p>Otherwise, with voters A to E: only B gets 1/8 and 1/9 from A, and its answer is delayed. D and E elect C,
+     * which replaces both by 2/8 in A's log. A leads again, and commits 3/9 with D's copy and B's old answer. B, C and
+     * E can elect a leader without it.
      */
     private boolean isOfThisLeadership(long epoch, long answeredTerm) {
         return state.isCurrent(epoch) && state.role() == Role.LEADER && answeredTerm == state.term();
@@ -76,8 +77,8 @@ final class LeaderRules {
     /**
      * Raises matchIndex, but only as far as the request has verified the peer's log.
      *
-     * <p>If the end of that log counted: B has 1/5 from a deposed leader, and accepts A's heartbeat after 1/4. A takes
-     * that for a copy of its own 2/5, and commits an entry that only A has.
+     * <p>If the end of that log counted: B has 1/5 from its time as leader, and accepts A's heartbeat after 1/4. A
+     * takes that for a copy of its own 2/5, and commits an entry that only A has.
      */
     private void acknowledge(AppendAnswered event, Appended appended) {
         long verified = Math.min(event.verifiedIndex(), state.log().lastIndex());

@@ -92,9 +92,9 @@ final class NodeState {
     /**
      * The latest membership in the log counts at once, and only as long as its entry is there (thesis §4.1).
      *
-     * <p>If it counted only once committed: A commits a change to A, D, E, and goes on with D. B and C have the entries
-     * but have not heard of their commit, so they elect a second leader. If it outlived its entry, B would count voters
-     * that the rest of the cluster has never agreed to.
+     * <p>If it counted only once committed: A commits a change to A, D, E, and goes on with D. B and C have the
+     * entries, but restart and forget that they are committed, so they elect a second leader. If it outlived its entry,
+     * B would count voters that the rest of the cluster has never agreed to.
      */
     private void use(MembershipHistory changed) {
         if (!changed.equals(memberships)) {
@@ -214,8 +214,8 @@ final class NodeState {
     /**
      * Starts a later term, whose leader is unknown. The term is written even without a vote.
      *
-     * <p>Otherwise: C commits 2/5 with B. B restarts in term 1, and lets a delayed request of A, which led that term,
-     * overwrite the entry.
+     * <p>Otherwise, with voters A to E: D and E elect C, which commits 2/5 with B and D. B restarts in term 1. It must
+     * either stop, or let A, which still leads that term, replace the entry by 1/5.
      */
     void startTerm(long term, @Nullable NodeId vote) {
         Invariants.check(term > term(), "The term would fall", term(), term);
@@ -259,7 +259,7 @@ final class NodeState {
      * Replaces the whole log by a snapshot whose last entry the log does not have (§7).
      *
      * <p>The old entries no longer count as durable. Otherwise: B has 1/5 on disk, and adopts A's snapshot up to 2/5.
-     * It reports index 5 at once, crashes before the adoption is written, and comes back with 1/5.
+     * Its commitIndex rises to 5 before the adoption is written, so it applies 1/5 from its disk.
      */
     void startBehind(SnapshotMeta snapshot) {
         EntryId last = snapshot.lastIncluded();

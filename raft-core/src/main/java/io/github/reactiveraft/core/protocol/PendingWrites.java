@@ -39,8 +39,8 @@ final class PendingWrites {
     /**
      * The entries from this index on were replaced in memory, so their old versions no longer count as durable.
      *
-     * <p>Otherwise: B is writing 1/5 when the new leader C replaces it by 2/5. The first write ends, and B reports
-     * index 5 in its answer to a heartbeat. C commits 2/5, but B crashes and comes back with 1/5.
+     * <p>Otherwise: B has 1/5 and term 2 on disk when the leader C replaces the entry by 2/5. Before that write ends, B
+     * reports index 5 in its answer to a heartbeat. C commits 2/5, but B crashes and comes back with 1/5.
      */
     void forgetFrom(long index) {
         durableIndex = Math.min(durableIndex, index - 1);

@@ -75,8 +75,8 @@ final class SnapshotRules {
      * and A commits 1/6 with its copy. B adopts the snapshot and so drops 1/6. Now B and C can elect a leader without
      * it.
      *
-     * <p>If a log were kept because it is long enough: C has 1/5 from a deposed leader, and is offered a snapshot up to
-     * 2/5. It learns that index 5 is committed, and applies 1/5.
+     * <p>If a log were kept because it is long enough: C has 1/5 from its time as leader, and is offered a snapshot up
+     * to 2/5. It learns that index 5 is committed, and applies 1/5.
      */
     private boolean isNeeded(SnapshotMeta snapshot) {
         return snapshot.index() > state.commitment().knownIndex()
