@@ -117,6 +117,7 @@ final class MemberDriver {
             step(eventOf(Names.sender(message.from()), received.body()));
         } else if (message instanceof Message.Answer answer) {
             onAnswer(Names.sender(message.from()), answer);
+            observed.forEach(effect -> SafetyChecks.checkConfirmation(answer, effect));
         }
     }
 

@@ -93,12 +93,13 @@ final class MemberGraph {
                     driver.finishAllWrites();
                 }
                 SafetyChecks.checkStep(state(), driver.state());
-            } catch (InvariantViolation stopped) {
-                Violation violation =
-                        new Violation("Core Invariant", state().name() + " stops: " + stopped.getMessage());
-                return Optional.of(new Transition(action, this, List.of(), List.of(), violation));
+                driver.sent().forEach(message -> SafetyChecks.checkSent(driver.state(), message));
             } catch (Violation violation) {
                 return Optional.of(new Transition(action, vertexOf(driver), List.of(), List.of(), violation));
+            } catch (RuntimeException stopped) {
+                String reason = stopped instanceof InvariantViolation ? stopped.getMessage() : stopped.toString();
+                Violation violation = new Violation("Core Invariant", state().name() + " stops: " + reason);
+                return Optional.of(new Transition(action, this, List.of(), List.of(), violation));
             }
             if (driver.state().writes().size() > bounds.count(Limit.WRITES)) {
                 return Optional.empty();

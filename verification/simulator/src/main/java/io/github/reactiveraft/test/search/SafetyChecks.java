@@ -2,7 +2,10 @@ package io.github.reactiveraft.test.search;
 
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.Role;
+import io.github.reactiveraft.api.model.HardState;
 import io.github.reactiveraft.api.model.Membership;
+import io.github.reactiveraft.api.model.RaftResponse;
+import io.github.reactiveraft.core.protocol.Effect;
 import io.github.reactiveraft.core.protocol.RaftView;
 import java.util.List;
 import java.util.Set;
@@ -17,7 +20,7 @@ final class SafetyChecks {
             throw new Violation("Leader Append-Only", after.name() + " has removed entries while it leads");
         }
         RaftView view = after.view();
-        if (!Entry.startsWith(after.disk().log(), after.log().subList(0, (int) view.commitIndex()))) {
+        if (!isOnDisk(after, view.commitIndex())) {
             throw new Violation("Durability", after.name() + " applies entries that its disk does not have");
         }
         if (view.role() == Role.CANDIDATE
@@ -25,6 +28,40 @@ final class SafetyChecks {
             throw new Violation("Durability", after.name() + " asks for votes before its own vote is on disk");
         }
         checkMembership(after);
+    }
+
+    /**
+     * An answer must not promise more than the disk has. The harm would take a crash and another election, which few
+     * bounds allow together. A later term releases the member from the promise.
+     */
+    static void checkSent(MemberState sender, Message message) {
+        if (!(message instanceof Message.Answer answer)) {
+            return;
+        }
+        if (answer.body() instanceof RaftResponse.VoteReply vote && vote.isGranted()) {
+            HardState durable = sender.disk().hardState();
+            boolean hasVote = durable.term() == vote.term() && answer.to().equals(durable.votedFor());
+            if (!hasVote && durable.term() <= vote.term()) {
+                throw new Violation("Durability", sender.name() + " grants a vote that its disk does not have");
+            }
+        }
+        if (answer.body() instanceof RaftResponse.Appended appended
+                && appended.term() == sender.term()
+                && !isOnDisk(sender, appended.matchIndex())) {
+            throw new Violation("Durability", sender.name() + " acknowledges entries that its disk does not have");
+        }
+    }
+
+    private static boolean isOnDisk(MemberState member, long index) {
+        List<Entry> log = member.log();
+        return index <= log.size() && Entry.startsWith(member.disk().log(), log.subList(0, (int) index));
+    }
+
+    /** Such a read would be stale only with two messages in flight and a second election, which few bounds allow. */
+    static void checkConfirmation(Message.Answer answer, Effect effect) {
+        if (effect instanceof Effect.RoundConfirmed confirmed && confirmed.round() > answer.round()) {
+            throw new Violation("Fresh Reads", answer.to() + " confirms a read with the answer to an earlier request");
+        }
     }
 
     /** A wrong membership seldom splits three members, so it is a violation by itself (thesis §4.1). */

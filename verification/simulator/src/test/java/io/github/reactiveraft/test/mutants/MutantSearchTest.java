@@ -29,12 +29,12 @@ class MutantSearchTest {
             04-quorum-unsorted | differing-logs | elections=2 | Leader Completeness | 11
             05-truncated-write-counts | differing-logs | writes=2 | Core Invariant | 11
             08-short-append-truncates | equal-logs | elections=1 | Core Invariant | 12
-            09-vote-reply-before-persist | equal-logs | elections=2,writes=1,crashes=1 | Election Safety | 11
+            09-vote-reply-before-persist | equal-logs | writes=1,crashes=1 | Durability | 4
             10-term-not-persisted | snapshot | writes=1,crashes=1 | Core Invariant | 9
             15-leader-counts-itself-early | equal-logs | writes=1 | Core Invariant | 10
             28-longest-log-wins | differing-logs | elections=1 | Leader Completeness | 4
             29-last-term-wins | damaged-log | elections=1 | Leader Completeness | 4
-            30-two-votes-a-term | equal-logs | elections=2 | Election Safety | 8
+            30-two-votes-a-term | equal-logs | elections=2 | Durability | 7
             31-stale-grant-counts | equal-logs | elections=3 | Election Safety | 9
             34-heartbeat-advances-match | differing-logs | elections=2 | Leader Completeness | 14
             35-commit-beyond-verified | differing-logs | elections=1 | State Machine Safety | 9
