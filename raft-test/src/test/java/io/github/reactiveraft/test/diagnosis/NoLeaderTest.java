@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.reactiveraft.api.Diagnosis.Cause;
 import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.Role;
 import io.github.reactiveraft.api.StorageHealth;
 import io.github.reactiveraft.api.model.Incarnation;
 import io.github.reactiveraft.api.model.RaftResponse.PreVoteReply;
 import io.github.reactiveraft.api.model.RaftResponse.Refused;
 import io.github.reactiveraft.api.model.RaftResponse.Refused.Reason;
+import io.github.reactiveraft.api.model.RaftResponse.Status;
 import io.github.reactiveraft.api.model.Sender;
 import io.github.reactiveraft.api.spi.PeerException;
 import io.github.reactiveraft.api.spi.PeerReply;
@@ -146,6 +148,21 @@ class NoLeaderTest {
         cluster.assertNamed("n1", Cause.ONE_WAY, leader)
                 .contains("nothing comes from " + leader, "that it can reach n1 at sim://n1");
         cluster.assertNamed(leader, Cause.ONE_WAY, "n1").contains("n1 at sim://n1 (no route) sends requests");
+    }
+
+    @Test
+    void stalledLeaderOfAnEarlierTermIsNotTakenForThePresentOne() {
+        cluster.members = new String[] {"n1", "n2", "n3", "n4", "n5"};
+        NodeId stalled = NodeId.of("n2");
+        PeerReply outdated =
+                new PeerReply(new Sender(stalled, Incarnation.of(5)), new Status(Role.LEADER, 0, stalled, 0, 0, 0));
+        cluster.start("n1", spec -> {}, ChangedPeers.answering("n2", outdated));
+        PeerException cut = new PeerException("no route", false, null);
+        List.of("n3", "n4", "n5").forEach(other -> cluster.start(other, spec -> {}, ChangedPeers.failing("n1", cut)));
+        String leader = cluster.awaitLeader();
+        cluster.advance(Duration.ofSeconds(8));
+
+        cluster.assertNamed("n1", Cause.ONE_WAY, leader).contains("nothing comes from " + leader);
     }
 
     @Test

@@ -169,6 +169,7 @@ final class DiagnosisRules {
             Status known = member.contact().status();
             if (known != null
                     && known.role() == Role.LEADER
+                    && isOfLatestTerm(known)
                     && (member.contact().isDenying() || facts.isElectionOverdue())) {
                 return Optional.of(new Diagnosis(
                         Cause.ONE_WAY,
@@ -224,9 +225,16 @@ final class DiagnosisRules {
 
     /** Whether others follow this member, which this node does not reach. */
     private boolean isLedBy(NodeId leader) {
-        return facts.members().stream()
-                .map(member -> member.contact().status())
-                .anyMatch(known -> known != null && leader.equals(known.leader()));
+        return statuses().anyMatch(known -> leader.equals(known.leader()) && isOfLatestTerm(known));
+    }
+
+    /** A member that has stalled still answers with its last status, which may name a leader of long ago. */
+    private boolean isOfLatestTerm(Status known) {
+        return statuses().allMatch(other -> other.term() <= known.term());
+    }
+
+    private Stream<Status> statuses() {
+        return facts.members().stream().map(member -> member.contact().status()).filter(Objects::nonNull);
     }
 
     /** A leader that gets no answers sends fewer heartbeats, and other timing would not help. */
