@@ -128,7 +128,10 @@ final class CandidateRules {
         }
     }
 
-    /** The reasons of {@link #isElectable} and {@link #mayLead} hold for a successor too. */
+    /**
+     * The reasons of {@link #isElectable} and {@link #mayLead} hold for a successor too. The other two conditions are
+     * not for safety: a successor that lacks entries may lose its election, and one whose disk is behind delays it.
+     */
     private boolean canTakeOver(EntryId lastOfLeader) {
         boolean isIntactVoter = !state.isRecovering() && state.votesIn(state.membership());
         boolean hasWholeLog = state.log().lastEntry().compareTo(lastOfLeader) >= 0;

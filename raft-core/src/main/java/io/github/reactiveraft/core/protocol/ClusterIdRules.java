@@ -199,7 +199,12 @@ final class ClusterIdRules {
         return BootstrapRules.obstacle(state.view()) == null;
     }
 
-    /** A node that was empty when its election began may have heard of a cluster since, or have been bound to one. */
+    /**
+     * A node that was empty when its election began may have heard of a cluster since, or have been bound to one.
+     *
+     * <p>If it still won: A and B restart with empty disks, and B votes for A. A then learns that C has the cluster's
+     * data, but bootstraps a second, empty cluster beside it.
+     */
     boolean allowsWinning() {
         boolean isBoundWithoutLog = state.binding().hasId() && state.log().lastIndex() == 0;
         return !isBoundWithoutLog && allowsElection();

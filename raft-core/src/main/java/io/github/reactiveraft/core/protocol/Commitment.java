@@ -36,7 +36,10 @@ final class Commitment {
         matchIndexes.clear();
     }
 
-    /** A peer's disk holds the log up to this index. Answers may arrive out of order, so matchIndex never falls. */
+    /**
+     * A peer's disk holds the log up to this index. Answers may arrive out of order, so matchIndex never falls. If it
+     * did, an entry would be committed later, but not wrongly.
+     */
     void acknowledge(NodeId peer, long index) {
         matchIndexes.merge(peer, index, Math::max);
     }

@@ -55,10 +55,12 @@ final class DirectoryRules {
             long before = now.dataOf(node);
             long after = next.dataOf(node);
             if (before != after) {
-                boolean isSafe = after == 0 ? !node.equals(state.self()) : before == 0 && canJoin(node, after);
-                return isSafe
-                        && next.equals(MembershipSteps.withMember(now, node, member -> member.withData(after)))
-                        && new Quorum(next).isReached(voter -> next.dataOf(voter) != 0);
+                boolean takesFromPeer = after == 0 && !node.equals(state.self());
+                boolean fillsVacancy = before == 0 && canJoin(node, after);
+                boolean keepsMajority = new Quorum(next).isReached(voter -> next.dataOf(voter) != 0);
+                return (takesFromPeer || fillsVacancy)
+                        && keepsMajority
+                        && next.equals(MembershipSteps.withMember(now, node, member -> member.withData(after)));
             }
         }
         return false;

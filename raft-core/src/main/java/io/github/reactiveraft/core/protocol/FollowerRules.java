@@ -149,7 +149,12 @@ final class FollowerRules {
         return LogMatching.contradicts(state.log(), committed, request) ? contradiction(committed) : null;
     }
 
-    /** Why a node is not accepted as the leader of a term, or null if it is. Null for earlier terms, too. */
+    /**
+     * Why a node is not accepted as the leader of a term, or null if it is. Null for earlier terms, too.
+     *
+     * <p>Only a fault outside the protocol gives a term a second leader, such as a copied directory that votes twice.
+     * If it were obeyed: B has 2/5 from A, and acknowledges C's different 2/5 without storing it.
+     */
     @Nullable
     Refused refusal(Sender from, NodeId leader, long term) {
         Refused refusal = identities.leaderRefusal(from, leader, term);

@@ -77,14 +77,23 @@ final class MembershipRules {
      * that entry, so they are a majority too, and commit other entries at the same indexes.
      */
     private boolean isStep(Membership now, Membership next) {
-        if (now.isJoint()) {
-            return next.isJoint()
-                    ? next.voters().equals(now.voters()) && next.outgoing().equals(now.outgoing())
-                    : next.voters().equals(now.voters()) || next.voters().equals(now.outgoing());
+        boolean keepsVoters = next.voters().equals(now.voters());
+        if (!now.isJoint()) {
+            return next.isJoint() ? beginsJoint(now, next) : keepsVoters;
         }
-        return next.isJoint() ? beginsJoint(now, next) : next.voters().equals(now.voters());
+        if (next.isJoint()) {
+            return keepsVoters && next.outgoing().equals(now.outgoing());
+        }
+        boolean returnsToOldVoters = next.voters().equals(now.outgoing());
+        return keepsVoters || returnsToOldVoters;
     }
 
+    /**
+     * Only a learner whose directory is known becomes a voter, and the same entry changes no member.
+     *
+     * <p>Otherwise: A makes D a voter, and commits 1/5 with D's copy. D restarts with an empty directory, which nobody
+     * can tell from the first one, and votes for C, which lacks 1/5.
+     */
     private boolean beginsJoint(Membership now, Membership next) {
         return next.outgoing().equals(now.voters())
                 && next.members().equals(now.members())

@@ -20,7 +20,12 @@ final class RoleTransitions {
         this.state = state;
     }
 
-    /** Steps down within the term, unless this node is a follower already. Does not change the known leader. */
+    /**
+     * Steps down within the term, unless this node is a follower already. The known leader and the vote stay.
+     *
+     * <p>If it forgot its vote: B elects A in term 3, times out, and becomes a pre-candidate. A's heartbeat makes it a
+     * follower again. B votes for C, and term 3 has two leaders.
+     */
     void becomeFollower() {
         if (state.role() != Role.FOLLOWER) {
             state.roleState().change(Role.FOLLOWER, true);

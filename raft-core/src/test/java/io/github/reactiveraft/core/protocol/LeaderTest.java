@@ -18,6 +18,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.Role;
 import io.github.reactiveraft.api.model.EntryBatch;
+import io.github.reactiveraft.api.model.EntryId;
 import io.github.reactiveraft.api.model.Proposal;
 import io.github.reactiveraft.api.model.RaftResponse.AppendRejected;
 import io.github.reactiveraft.api.model.RaftResponse.Appended;
@@ -122,6 +123,23 @@ class LeaderTest {
 
         assertThat(answered).isEmpty();
         assertThat(persisted).containsExactly(new Commit(1));
+    }
+
+    @Test
+    void matchIndexOfAnEarlierLeadershipIsForgotten() {
+        RaftCore core = leader(5, 4);
+        core.step(new Proposed(TWO, 100));
+        core.step(answer(core, N2, 3, new Appended(5, 3)));
+        core.step(Fixture.append(1, N3, 6, EntryId.NONE, 0, Fixture.entries(1, 6)));
+        core.step(new Persisted(4));
+        core.step(new Event.ElectionTimeout(core.view().epoch()));
+        core.step(new Event.BallotClosed(core.view().epoch(), Fixture.ballots(5, 6)));
+        core.step(new Persisted(5));
+        core.step(new Event.BallotClosed(core.view().epoch(), Fixture.ballots(5, 7)));
+        core.step(new Persisted(6));
+
+        assertThat(core.step(answer(core, N3, 2, new Appended(7, 2)))).isEmpty();
+        assertThat(core.step(answer(core, N2, 2, new Appended(7, 2)))).containsExactly(new Commit(2));
     }
 
     @Test
