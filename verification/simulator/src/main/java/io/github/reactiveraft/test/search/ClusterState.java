@@ -1,11 +1,13 @@
 package io.github.reactiveraft.test.search;
 
+import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.core.protocol.Effect;
 import io.github.reactiveraft.test.search.MemberGraph.Transition;
 import io.github.reactiveraft.test.search.MemberGraph.Vertex;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 /**
  * One state of the search. Immutable.
@@ -62,7 +64,15 @@ record ClusterState(List<Vertex> members, List<Hashed<Message>> network, Hashed<
         changed.set(Names.indexOf(member.name()), transition.target());
         Hashed<History> longer = history;
         for (Effect effect : transition.observed()) {
+            int committedCount = longer.value().committed().size();
             longer = histories.computeIfAbsent(longer.value().after(member, effect), Hashed::new);
+            Function<NodeId, Disk> disks =
+                    name -> changed.get(Names.indexOf(name)).state().disk();
+            if (effect instanceof Effect.EnterRole) {
+                SafetyChecks.checkElection(member, disks);
+            } else if (longer.value().committed().size() > committedCount) {
+                SafetyChecks.checkCommit(member, longer.value().committed(), disks);
+            }
         }
         Limit cost = transition.action().cost();
         return new ClusterState(

@@ -71,7 +71,7 @@ final class MemberDriver {
         step(new Event.ContactLapsed(core.view().epoch()));
     }
 
-    /** A pre-vote can only prevent an election, so granting it leaves out none. */
+    /** This leaves out no election, but all that can happen to a pre-candidate; {@link Limit#PREVOTES} has that. */
     void winPreVote() {
         step(new Event.ElectionTimeout(core.view().epoch()));
         if (core.view().role() == Role.PRE_CANDIDATE) {

@@ -9,6 +9,9 @@ import io.github.reactiveraft.core.protocol.Effect;
 import io.github.reactiveraft.core.protocol.RaftView;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** The safety properties that need no {@link History}. Each check throws a {@link Violation}. */
 final class SafetyChecks {
@@ -27,6 +30,10 @@ final class SafetyChecks {
                 && !after.name().equals(after.disk().hardState().votedFor())) {
             throw new Violation("Durability", after.name() + " asks for votes before its own vote is on disk");
         }
+        HardState former = before.disk().hardState();
+        if (former.votedFor() != null && !keepsVote(after.disk(), former.term(), former.votedFor())) {
+            throw new Violation("Durability", after.name() + " takes back its vote in term " + former.term());
+        }
         checkMembership(after);
     }
 
@@ -38,18 +45,43 @@ final class SafetyChecks {
         if (!(message instanceof Message.Answer answer)) {
             return;
         }
-        if (answer.body() instanceof RaftResponse.VoteReply vote && vote.isGranted()) {
-            HardState durable = sender.disk().hardState();
-            boolean hasVote = durable.term() == vote.term() && answer.to().equals(durable.votedFor());
-            if (!hasVote && durable.term() <= vote.term()) {
-                throw new Violation("Durability", sender.name() + " grants a vote that its disk does not have");
-            }
+        if (answer.body() instanceof RaftResponse.VoteReply vote
+                && vote.isGranted()
+                && !keepsVote(sender.disk(), vote.term(), answer.to())) {
+            throw new Violation("Durability", sender.name() + " grants a vote that its disk does not have");
         }
         if (answer.body() instanceof RaftResponse.Appended appended
                 && appended.term() == sender.term()
                 && !isOnDisk(sender, appended.matchIndex())) {
             throw new Violation("Durability", sender.name() + " acknowledges entries that its disk does not have");
         }
+    }
+
+    static void checkElection(MemberState leader, Function<NodeId, Disk> disks) {
+        if (!isMajority(leader, voter -> keepsVote(disks.apply(voter), leader.term(), leader.name()))) {
+            throw new Violation("Majority", leader.name() + " leads without the votes of a majority of disks");
+        }
+    }
+
+    /** Checks the first member that applies these entries. */
+    static void checkCommit(MemberState member, List<Entry> committed, Function<NodeId, Disk> disks) {
+        if (!isMajority(member, voter -> Entry.startsWith(disks.apply(voter).log(), committed))) {
+            throw new Violation("Majority", member.name() + " commits entries that no majority of disks has");
+        }
+    }
+
+    /** Counts without the core's {@code Quorum}, which may have the bug. */
+    private static boolean isMajority(MemberState member, Predicate<NodeId> agrees) {
+        Membership used = member.view().membership();
+        return Stream.of(used.voters(), used.outgoing())
+                .allMatch(voters ->
+                        voters.isEmpty() || 2 * voters.stream().filter(agrees).count() > voters.size());
+    }
+
+    /** Whether this disk can vote for nobody else in that term. */
+    private static boolean keepsVote(Disk disk, long term, NodeId candidate) {
+        HardState durable = disk.hardState();
+        return durable.term() > term || (durable.term() == term && candidate.equals(durable.votedFor()));
     }
 
     private static boolean isOnDisk(MemberState member, long index) {

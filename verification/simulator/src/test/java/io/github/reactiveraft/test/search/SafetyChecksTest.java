@@ -3,14 +3,16 @@ package io.github.reactiveraft.test.search;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.Role;
 import io.github.reactiveraft.api.model.EntryId;
 import io.github.reactiveraft.api.model.HardState;
 import io.github.reactiveraft.api.model.RaftResponse;
+import io.github.reactiveraft.core.protocol.Effect;
 import io.github.reactiveraft.core.protocol.Event;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Covers the two properties that no planted bug violates first. */
+/** Covers the properties that no planted bug violates first. */
 class SafetyChecksTest {
 
     @Test
@@ -34,6 +36,15 @@ class SafetyChecksTest {
 
         assertThatThrownBy(() -> SafetyChecks.checkStep(leader.state(), shorter))
                 .hasMessageStartingWith("Leader Append-Only");
+    }
+
+    @Test
+    void secondLeaderOfATermViolatesElectionSafety() {
+        Effect elected = new Effect.EnterRole(Role.LEADER, 1);
+        History history = History.of(List.of()).after(member(Names.A), elected);
+
+        assertThatThrownBy(() -> history.after(member(Names.B), elected))
+                .hasMessageStartingWith("Election Safety: A and B were both elected in term 3");
     }
 
     private static MemberState member(NodeId name, Entry... log) {
