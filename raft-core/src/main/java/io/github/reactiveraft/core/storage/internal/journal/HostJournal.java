@@ -9,7 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -140,7 +140,7 @@ public final class HostJournal {
             List<String> unneeded = new ArrayList<>(disk.list(""));
             unneeded.removeIf(JournalFile.NAME.asMatchPredicate().negate());
             writers.forEach(writer -> unneeded.remove(writer.name()));
-            Set<Long> unmarked = new HashSet<>();
+            Set<Long> unmarked = new LinkedHashSet<>();
             for (Disk replica : unneeded.isEmpty() ? List.<Disk>of() : storage.replicaDirectories()) {
                 List<String> names = replica.list("");
                 if (names.contains(JournalMark.NAME)) {
