@@ -51,7 +51,7 @@ public interface HeapBudget {
     /**
      * Tries to reserve memory for the writes of the current {@link LeaderExecution.Batch}, until they are applied.
      *
-     * @param batchBytes the total size of the batch's writes so far
+     * @param batchBytes the total size of the batch's writes so far; a smaller size than before releases the rest
      * @return false if the memory is not available yet and the batch has to wait, for example for the writes of other
      *     groups
      */

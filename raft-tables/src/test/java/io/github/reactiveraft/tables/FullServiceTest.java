@@ -13,6 +13,7 @@ import io.github.reactiveraft.tables.internal.protocol.Signature;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -201,6 +202,28 @@ class FullServiceTest {
         assertThat(member.failed()).singleElement().asString().contains("timer/nightly", "-Xmx");
         assertThat(member.rows(ROWS)).isEqualTo("[]");
         assertThat(run("key", tx -> {})).isPositive();
+    }
+
+    @Test
+    void transactionThatMustWaitGivesItsMemoryBackAtOnce() {
+        member = start(builder().quota(1 << 24));
+        AtomicLong held = new AtomicLong();
+        member.executions()
+                .forEach(execution -> execution.drawOn(new HeapBudget() {
+                    @Override
+                    public boolean tryHold(long batchBytes) {
+                        boolean isFree = batchBytes < 1_000_000;
+                        if (isFree) {
+                            held.set(batchBytes);
+                        }
+                        return isFree;
+                    }
+                }));
+        code = tx -> IntStream.range(0, 20).forEach(n -> tx.put(ROWS, n, "x".repeat(100_000)));
+
+        member.execute(Signature.message(new Run()));
+
+        assertThat(held).hasValueBetween(1, 100_000);
     }
 
     @Test

@@ -80,11 +80,23 @@ final class Capacity {
         }
         long wanted = committedBytes + bytes + STEP_BYTES;
         if (isClosed || !budget.tryHold(wanted)) {
+            releaseUncommitted();
             throw transaction.meet(
                     Obstacle.Kind.MEMORY_IN_USE,
                     new IllegalStateException("Other transactions have the memory. The handler will run again"));
         }
         heldBytes = wanted;
+    }
+
+    /**
+     * A transaction that has to wait gives its memory back at once. Otherwise two groups that each hold half of the
+     * memory both give up, and do so again whenever their clients repeat the commands together.
+     */
+    private void releaseUncommitted() {
+        long needed = committedBytes + STEP_BYTES;
+        if (!isClosed && needed < heldBytes && budget.tryHold(needed)) {
+            heldBytes = needed;
+        }
     }
 
     /** Each member keeps a result until its client sends the next command. */

@@ -170,14 +170,14 @@ public final class HeapAccount implements HeapBudget {
     @Override
     public synchronized boolean tryHold(long batchBytes) {
         long more = batchBytes - heldBytes;
-        if (isClosed || more <= 0) {
+        if (isClosed) {
             return true;
         }
         long all = heap.held.addAndGet(more);
         boolean mustWait = granted == null
                 ? all > ProcessHeap.LEAST_TRANSACTION_BYTES
                 : all > batchBytes && all > transactionLimit();
-        if (mustWait) {
+        if (more > 0 && mustWait) {
             heap.held.addAndGet(-more);
             return false;
         }
