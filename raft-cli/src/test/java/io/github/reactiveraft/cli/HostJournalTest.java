@@ -47,11 +47,14 @@ class HostJournalTest extends HostFixture {
         }
     }
 
-    private static List<Path> files(Path directory, String prefix) throws IOException {
-        try (Stream<Path> all = Files.walk(directory)) {
-            return all.filter(path -> String.valueOf(path.getFileName()).startsWith(prefix))
-                    .toList();
-        }
+    /** {@code Files.walk} would fail if the running host renamed a temporary file meanwhile. */
+    private static List<Path> files(Path path, String prefix) {
+        Stream<Path> own = Stream.of(path)
+                .filter(file -> String.valueOf(file.getFileName()).startsWith(prefix));
+        Stream<Path> below = Stream.ofNullable(path.toFile().list())
+                .flatMap(Stream::of)
+                .flatMap(name -> files(path.resolve(name), prefix).stream());
+        return Stream.concat(own, below).toList();
     }
 
     /** Copies the running host h1 to "crashed", stops all hosts, and returns the copy of the group "a". */

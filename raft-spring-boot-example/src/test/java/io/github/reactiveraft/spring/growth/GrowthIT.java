@@ -80,13 +80,19 @@ class GrowthIT {
             awaitReady(member);
             orderWithInvoice(member);
         }
-        try (Stream<Path> files = Files.walk(root.resolve("n1"))) {
-            assertThat(files).anyMatch(file -> file.endsWith("CURRENT"));
-        }
+        assertThat(hasRocksDb(root.resolve("n1"))).isTrue();
 
         growToFiveHosts();
         IntStream.of(1, 4).forEach(this::stop);
         orderWithInvoice(5);
+    }
+
+    /** {@code Files.walk} would fail if the running member deleted a file meanwhile. */
+    private static boolean hasRocksDb(Path path) {
+        return Files.exists(path.resolve("CURRENT"))
+                || Stream.ofNullable(path.toFile().list())
+                        .flatMap(Stream::of)
+                        .anyMatch(name -> hasRocksDb(path.resolve(name)));
     }
 
     private void growToThreeMembers() {
