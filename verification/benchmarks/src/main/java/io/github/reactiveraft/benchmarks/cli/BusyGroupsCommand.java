@@ -148,14 +148,26 @@ final class BusyGroupsCommand extends HostScenario {
         List<Measurement> samples = new ArrayList<>();
         for (int i = 0; i < sampleCount; i++) {
             Duration lead = i == 0 ? settle() : settle().dividedBy(5);
-            samples.add(cluster.load(client, load.after(lead).lasting(Duration.ofSeconds(seconds))));
+            samples.add(sample(cluster, client, load.after(lead).lasting(Duration.ofSeconds(seconds))));
         }
         return samples;
+    }
+
+    /** Repeats a sample that other work has disturbed, but never hides a failure. */
+    private Measurement sample(Cluster cluster, Client client, LoadSpec load) {
+        for (int attempt = 1; ; attempt++) {
+            Measurement sample = cluster.load(client, load);
+            if (!sample.costs().isDisturbed() || sample.calls().hasFailures() || attempt == Sampler.ATTEMPTS) {
+                return sample;
+            }
+            note(cluster.spec().system() + ": the machine had other work; again");
+        }
     }
 
     private static Result medians(List<Measurement> samples) {
         List<Calls> calls = samples.stream().map(Measurement::calls).toList();
         return Result.of("perSecond", Statistics.median(calls, Calls::perSecond))
+                .with("samples", calls.stream().map(Calls::perSecond).toList())
                 .with(
                         "disturbedCount",
                         samples.stream()

@@ -14,6 +14,9 @@ import java.util.function.Consumer;
 /** Takes samples of a cluster, and notices if other work on the machine disturbs them. */
 final class Sampler {
 
+    /** How often a sample is taken at most while other work disturbs it. */
+    static final int ATTEMPTS = 4;
+
     /** If the disk takes this many times its best time, other machines or processes use it. */
     private static final double SLOW_DISK_FACTOR = 3;
 
@@ -21,7 +24,6 @@ final class Sampler {
     private static final double MIN_FORCE_MICROS = 100;
 
     private static final Duration DISK_REST = Duration.ofMillis(300);
-    private static final int ATTEMPTS = 4;
     private static final Duration MAX_SETTLING = Duration.ofSeconds(2);
     private static final Duration COUNTING = Duration.ofMillis(250);
 
