@@ -9,7 +9,6 @@ import io.github.reactiveraft.benchmarks.cluster.Systems;
 import io.github.reactiveraft.benchmarks.probe.LoadSpec;
 import io.github.reactiveraft.benchmarks.results.GroupsPlot;
 import io.github.reactiveraft.benchmarks.results.Result;
-import io.github.reactiveraft.benchmarks.results.Statistics;
 import io.github.reactiveraft.processes.SystemCalls;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,7 +17,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
 import picocli.CommandLine.Command;
@@ -34,7 +35,10 @@ final class BusyGroupsCommand extends HostScenario {
     private static final LoadSpec QUIET = LoadSpec.writes(PAYLOAD, 64).withRate(200);
     private static final Duration COUNTING_TIME = Duration.ofSeconds(3);
 
-    @Option(names = "--system", split = ",", description = "Which, one after the other.")
+    @Option(
+            names = "--system",
+            split = ",",
+            description = "Which. Ours and its releases take turns; each rival runs alone.")
     private List<String> systems = HOSTS;
 
     @Option(names = "--groups", split = ",", description = "The numbers of busy groups.")
@@ -60,6 +64,8 @@ final class BusyGroupsCommand extends HostScenario {
 
     private final GroupsPlot points = new GroupsPlot();
 
+    private record Turn(String system, Cluster cluster, LoadSpec load, SampleSeries series) {}
+
     @Override
     void run() throws IOException {
         requireHosts(systems, steps);
@@ -67,44 +73,86 @@ final class BusyGroupsCommand extends HostScenario {
                 flood == 0 || Collections.max(steps) > Groups.HOST_COUNT,
                 "The flood needs a host that leads two groups: end --groups with 4 or more, or pass --flood 0");
         Files.createDirectories(Objects.requireNonNull(plot.toAbsolutePath().getParent()));
-        onHosts(systems, Collections.max(concurrencies), this::measure);
+        requireBuilt(systems);
+        startAndMeasure(systems.stream().filter(Systems::isOwn).distinct().toList(), Map.of());
+        // The idle groups of a rival keep sending heartbeats, which would slow down the system whose turn it is.
+        systems.stream()
+                .filter(system -> !Systems.isOwn(system))
+                .forEach(rival -> startAndMeasure(List.of(rival), Map.of()));
         if (!points.isEmpty()) {
             Files.writeString(plot, points.svg());
             note("Written: " + plot);
         }
     }
 
-    private void measure(String system, Groups hosted) {
-        for (int groups : steps) {
-            hosted.cluster().client().select(hosted.growTo(groups));
-            hosted.balance();
-            concurrencies.forEach(inFlight -> measure(system, hosted.cluster(), groups, inFlight));
+    /** Starts the hosts of the next system, and measures when all systems are running. */
+    private void startAndMeasure(List<String> together, Map<String, Groups> running) {
+        if (running.size() == together.size()) {
+            attempt(String.join(" or ", together), () -> measure(running));
+            return;
         }
-        if (flood > 0 && Systems.isOwn(system)) {
-            print(isolation(hosted));
-        }
+        onHosts(List.of(together.get(running.size())), Collections.max(concurrencies), (system, hosted) -> {
+            Map<String, Groups> more = new LinkedHashMap<>(running);
+            more.put(system, hosted);
+            startAndMeasure(together, more);
+        });
     }
 
-    private void measure(String system, Cluster cluster, int groups, int inFlight) {
-        LoadSpec load = LoadSpec.writes(PAYLOAD, inFlight);
-        // Each point has batches of another size, whose code is not compiled yet.
-        warmUp.run(system, time -> cluster.load(load.lasting(time)), cluster::compilerTime, this::note);
-        List<Measurement> samples = samples(cluster, cluster.client(), load);
-        Result throughput = medians(samples);
-        samples.sort(Comparator.comparingLong(sample -> sample.calls().doneCount()));
-        print(Result.of("system", system)
+    private void measure(Map<String, Groups> running) {
+        for (int groups : steps) {
+            running.forEach((system, hosted) -> prepare(system, hosted, groups));
+            List<Turn> turns = new ArrayList<>();
+            for (LoadSpec load : loads()) {
+                running.forEach((system, hosted) -> {
+                    Cluster cluster = hosted.cluster();
+                    turns.add(new Turn(system, cluster, load, series(cluster, cluster.client(), load)));
+                });
+            }
+            SampleSeries.sampleInTurns(turns.stream().map(Turn::series).toList());
+            turns.forEach(turn -> report(turn, groups));
+        }
+        running.forEach((system, hosted) -> {
+            if (flood > 0 && Systems.isOwn(system)) {
+                print(Result.of("system", system).with(isolation(hosted)));
+            }
+        });
+    }
+
+    private List<LoadSpec> loads() {
+        return concurrencies.stream()
+                .map(inFlight -> LoadSpec.writes(PAYLOAD, inFlight))
+                .toList();
+    }
+
+    /** More groups mean smaller batches, whose code is not compiled yet, so each number gets a warm-up. */
+    private void prepare(String system, Groups hosted, int groups) {
+        Cluster cluster = hosted.cluster();
+        cluster.client().select(hosted.growTo(groups));
+        hosted.balance();
+        warmUp.run(
+                system,
+                time -> loads().forEach(load -> cluster.load(load.lasting(time.dividedBy(concurrencies.size())))),
+                cluster::compilerTime,
+                this::note);
+    }
+
+    private void report(Turn turn, int groups) {
+        print(Result.of("system", turn.system())
                 .with("groups", groups)
-                .with("inFlight", inFlight)
-                .with(throughput)
-                .with(counts(cluster, load.lasting(COUNTING_TIME)))
-                .with(samples.get(samples.size() / 2).perCall()));
-        if (inFlight == concurrencies.get(0)) {
-            points.put(system, groups, Math.round(throughput.number("perSecond")));
+                .with("inFlight", turn.load().inFlight())
+                .with(turn.series().figures())
+                .with(counts(turn.cluster(), turn.load())));
+        double perSecond = turn.series().perSecond();
+        if (turn.load().inFlight() == concurrencies.get(0) && !Double.isNaN(perSecond)) {
+            points.put(turn.system(), groups, Math.round(perSecond));
         }
     }
 
     /** The syncs and requests for a command. They get a load of their own, so that perf does not slow the samples. */
-    private static Result counts(Cluster cluster, LoadSpec load) {
+    private Result counts(Cluster cluster, LoadSpec point) {
+        // The groups have been idle during the turns of others.
+        cluster.load(point.lasting(settle()));
+        LoadSpec load = point.lasting(COUNTING_TIME);
         double fromHosts = cluster.total("hosts");
         double fromClients = cluster.total("clients");
         List<Calls> counted = new ArrayList<>();
@@ -136,52 +184,31 @@ final class BusyGroupsCommand extends HostScenario {
         flooding.end();
         flooding.select(neighbours.subList(1, 2));
 
-        Result alone = medians(samples(cluster, quiet, QUIET));
+        Result alone = quietFigures(cluster, quiet);
         flooding.begin(LoadSpec.writes(PAYLOAD, flood));
-        Result beside = medians(samples(cluster, quiet, QUIET));
+        Result beside = quietFigures(cluster, quiet);
         Result flooded = flooding.end();
         check(flooded.number("wrongSumCount") == 0, "The sum of the flooded group is wrong: " + flooded.json());
         return Result.of("quietAlone", alone).with("quietBesideFlood", beside).with("flood", flooded);
     }
 
-    private List<Measurement> samples(Cluster cluster, Client client, LoadSpec load) {
-        List<Measurement> samples = new ArrayList<>();
-        for (int i = 0; i < sampleCount; i++) {
-            Duration lead = i == 0 ? settle() : settle().dividedBy(5);
-            samples.add(sample(cluster, client, load.after(lead).lasting(Duration.ofSeconds(seconds))));
-        }
-        return samples;
+    private Result quietFigures(Cluster cluster, Client quiet) {
+        SampleSeries series = series(cluster, quiet, QUIET);
+        SampleSeries.sampleInTurns(List.of(series));
+        return series.figures();
     }
 
-    /** Repeats a sample that other work has disturbed, but never hides a failure. */
-    private Measurement sample(Cluster cluster, Client client, LoadSpec load) {
-        for (int attempt = 1; ; attempt++) {
-            Measurement sample = cluster.load(client, load);
-            if (!sample.costs().isDisturbed() || sample.calls().hasFailures() || attempt == Sampler.ATTEMPTS) {
-                return sample;
-            }
-            note(cluster.spec().system() + ": the machine had other work; again");
-        }
-    }
-
-    private static Result medians(List<Measurement> samples) {
-        List<Calls> calls = samples.stream().map(Measurement::calls).toList();
-        return Result.of("perSecond", Statistics.median(calls, Calls::perSecond))
-                .with("samples", calls.stream().map(Calls::perSecond).toList())
-                .with(
-                        "disturbedCount",
-                        samples.stream()
-                                .filter(sample -> sample.costs().isDisturbed())
-                                .count())
-                .with("p99Millis", Statistics.median(calls, each -> each.millis("p99")))
-                .with(
-                        "failedCount",
-                        calls.stream().mapToLong(Calls::failedCount).sum())
-                .with(
-                        "failures",
-                        calls.stream()
-                                .filter(Calls::hasFailures)
-                                .map(Calls::failure)
-                                .toList());
+    private SampleSeries series(Cluster cluster, Client client, LoadSpec load) {
+        return new SampleSeries(sampleCount, () -> {
+            Measurement sample = cluster.load(client, load.after(settle()).lasting(Duration.ofSeconds(seconds)));
+            String remark = sample.costs().isDisturbed() ? "; the machine had other work" : "";
+            note("%s, %d in flight: %,.0f/s%s"
+                    .formatted(
+                            cluster.spec().system(),
+                            load.inFlight(),
+                            sample.calls().perSecond(),
+                            remark));
+            return sample;
+        });
     }
 }
