@@ -173,8 +173,8 @@ public final class HostServer {
 
     /**
      * The heap that all groups share for waiting requests, the ends of their logs, and the changes that watchers may
-     * need: 1 MiB or more, by default a quarter of the heap. The states themselves are not part of it: the services of
-     * a host refuse writes when their rows together take two fifths of the heap.
+     * need: 1 MiB or more, by default a quarter of the heap. The states themselves are not part of it: services and
+     * recipes keep to the memory budget of the process, which {@code docs/operate/checklist.md} describes.
      */
     public HostServer memory(long bytes) {
         if (bytes < MIN_MEMORY_BYTES) {
