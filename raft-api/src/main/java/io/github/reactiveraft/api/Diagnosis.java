@@ -51,9 +51,9 @@ public record Diagnosis(Cause cause, List<NodeId> members, String sentence) {
     }
 
     /**
-     * The kinds of problems that a node can diagnose. If several causes apply, the one that is declared first is
-     * reported; fix it first. Later releases may add causes. "The node" is the one that makes the diagnosis, and "the
-     * member" is one of {@link Diagnosis#members}.
+     * The kinds of problems that a node can diagnose. If several causes apply, the node reports the one to fix first,
+     * which is not always the one that is declared first. Later releases may add causes. "The node" is the one that
+     * makes the diagnosis, and "the member" is one of {@link Diagnosis#members}.
      */
     public enum Cause {
         /** Nothing is wrong. */

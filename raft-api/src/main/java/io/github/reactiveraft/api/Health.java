@@ -4,8 +4,8 @@ package io.github.reactiveraft.api;
  * The state of a node for readiness and liveness probes; see {@link RaftNode#health}.
  *
  * @param readiness whether the node is ready to serve as a member of the cluster
- * @param isLive false if only a restart helps: the node has ended, or its thread has been blocked for 30 seconds. Never
- *     depends on other members
+ * @param isLive false if only a restart helps: the node has ended, its thread has been blocked for 30 seconds, or its
+ *     state machine gives a {@link LeaderExecution#restartReason}. Never depends on other members
  * @param reason a human-readable explanation in one sentence; its wording may change
  */
 public record Health(Readiness readiness, boolean isLive, String reason) {
@@ -40,8 +40,8 @@ public record Health(Readiness readiness, boolean isLive, String reason) {
          */
         READY,
         /**
-         * The node is running, but it has lost its leader, its disk or its thread does not work, or the other members
-         * do not count it towards the quorum.
+         * The node is running, but it has lost its leader or cannot connect to it, its disk or its thread does not
+         * work, its state machine has stalled, or the other members do not count it towards the quorum.
          */
         DEGRADED,
         /** The node was closed, or had to stop. */

@@ -50,8 +50,9 @@ public interface RaftNode<C, Q, R> extends RaftClient<C, Q, R> {
     Mono<R> submit(C command);
 
     /**
-     * Answers a query from this replica's state, once that is as fresh as the mode demands. Works on every member and
-     * writes nothing to the log. Each subscription reads anew.
+     * Answers a query from this replica's state, once that is as fresh as the mode demands. A follower that is too far
+     * behind, or whose state machine has stalled, may let the leader answer a linearizable read instead. Works on every
+     * member and writes nothing to the log. Each subscription reads anew.
      *
      * @return the answer; or {@link RaftException.NotLeader}, {@link RaftException.Unavailable},
      *     {@link RaftException.Overloaded}, {@link RaftException.Rejected}, {@link RaftException.Closed} and
@@ -156,9 +157,11 @@ public interface RaftNode<C, Q, R> extends RaftClient<C, Q, R> {
     }
 
     /**
-     * Returns whether the node is ready and live, and why. The node is ready when it has a leader, has applied what the
-     * leader had committed a moment ago, and either counts towards the quorum or is meant to be a learner. You can call
-     * this on any thread, even if the node's event loop is blocked. It never blocks, and sends no requests.
+     * Returns whether the node is ready and live, and why. The node is ready when it has a leader that it can connect
+     * to, has applied what the leader had committed a moment ago, and either counts towards the quorum or is meant to
+     * be a learner. It is not ready while commands or reads have waited for a {@link BlockingStateMachine} for more
+     * than three times {@link RaftTiming#diskStall}. You can call this on any thread, even if the node's event loop is
+     * blocked. It never blocks, and sends no requests.
      *
      * <p>The library's nodes override the default implementation, which never reports ready.
      */

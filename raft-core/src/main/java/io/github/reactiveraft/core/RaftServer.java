@@ -143,7 +143,8 @@ public final class RaftServer<C, Q, R> {
     /**
      * Runs a {@link BlockingStateMachine} on your own schedulers, which must outlive the node. The node takes one
      * worker of each, which must run one task at a time, as those of {@code Schedulers.boundedElastic()} do. By
-     * default, the node creates two threads. Other state machines do not use them.
+     * default, the node creates two threads, and a third for the files of checkpoints. Other state machines do not use
+     * them.
      *
      * @param state runs the methods of the state machine
      * @param queries runs its views and the streams of its snapshots; a second worker handles the files of checkpoints

@@ -19,7 +19,8 @@ public interface Placement {
 
     /**
      * The group that a client reaches if it names no group. That is {@code main} or, in a cluster that began as single
-     * nodes, the group that those nodes ran.
+     * nodes, the group that those nodes ran. After a restore, it can also be the group that was the main one when the
+     * backup was taken.
      */
     default Optional<GroupStatus> mainGroup() {
         return Optional.ofNullable(groups().get("main"));

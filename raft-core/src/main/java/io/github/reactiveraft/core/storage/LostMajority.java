@@ -254,7 +254,8 @@ public final class LostMajority {
      * indexes jump above all earlier ones, and its sessions end, as in a restore.
      *
      * <p>This writes one small file, {@code recovery}: in a crash, all is done or nothing. Until the node starts,
-     * deleting that file undoes it.
+     * deleting that file undoes it. If the last entries of the log are in a host's journal, this method first copies
+     * them into the directory.
      *
      * @throws IllegalStateException if a majority is left
      * @throws StorageException if the directory is in use, has changed since it was read, or cannot be written

@@ -21,12 +21,15 @@ public enum StorageVerdict {
      */
     DOUBTFUL,
     /**
-     * Damage that no other member can repair, because the group has only one; or damage within the newest snapshot. A
-     * node refuses to start; or it stops when it restores the state, and puts that snapshot aside, so that its next
-     * start does without it.
+     * Damage that no other member can repair, because the group has only one; a host's journal that the log needs, but
+     * that is missing; or damage within the newest snapshot. A node refuses to start; or it stops when it restores the
+     * state, and puts that snapshot aside, so that its next start does without it.
      */
     CORRUPT,
-    /** The identity, or term and vote, are lost, or the format version is another one. */
+    /**
+     * The identity, or term and vote, are lost, or the format version is another one. A directory is also unusable if
+     * it is marked as outdated or as diverged, or if the file of a pending forced recovery is damaged.
+     */
     UNUSABLE;
 
     /** Whether a node can start with everything that it ever acknowledged. */

@@ -48,8 +48,9 @@ import reactor.netty.tcp.TcpClient;
  * <p>The client finds the leader, and follows it when it changes. It learns of new members, so it keeps working when
  * the members given as seeds are removed. It has a session, so each command is executed once. Calls that were
  * definitely not executed, because there is no leader or a queue is full, are retried until their timeout ends: after
- * 10 ms at first, after up to a second later, and at once when there is another leader. Any RSocket client can do the
- * same, see {@code docs/reference/protocol.md}.
+ * 10 ms at first, after up to a second later, and at once when there is another leader. While there is no leader, only
+ * one of the waiting calls is retried after each pause, and the others follow when it gets an answer. Any RSocket
+ * client can do the same, see {@code docs/reference/protocol.md}.
  *
  * @param <C> commands
  * @param <Q> queries
