@@ -64,8 +64,8 @@ public final class FencedLock {
      * releases the lock when the work terminates or is cancelled.
      *
      * <p>Only the work is under the lock, not the operators after the guard: put {@code publishOn} inside the work. If
-     * a blocking call on one of Reactor's schedulers is cancelled, as by a timeout, the lock stays held until it has
-     * returned.
+     * a call of {@link Recipes#blocking} is cancelled, as by a timeout, the lock stays held until it has returned. A
+     * plain {@code subscribeOn} cannot promise that.
      *
      * @return the work's outcome, after the release; or {@link LeaseLostException} if the lease is lost first. The work
      *     is then cancelled before anybody else can acquire the lock, unless this process is paused

@@ -233,8 +233,9 @@ public final class Recipes {
      * future requests for a lease fail with {@link RaftException.Closed}. The node or client stays open: close it
      * afterwards.
      *
-     * <p>It waits up to 3 s for blocking calls of the cancelled work. If one still runs then, the leases and keys stay
-     * until the session expires.
+     * <p>It waits up to 3 s for blocking calls of the cancelled work. If a call of {@link #blocking} still runs then,
+     * the Mono completes, but the leases of that call and all ephemeral keys stay until the call returns. If the node
+     * or client is closed before that, they stay until the session expires.
      */
     public Mono<Void> close() {
         return leases.close();

@@ -194,7 +194,10 @@ public final class ReplicatedMap<V> {
                 .as(UserCodeBoundary::around);
     }
 
-    /** Emits the number of keys. The cluster does not have to scan the keys to count them. */
+    /**
+     * Emits the number of keys. The cluster does not have to scan the keys to count them, unless this is a view of a
+     * part of the map and the recipes are stored on disk.
+     */
     public Mono<Long> size() {
         return client.read(() -> new MapRangeRules.Count(name, range))
                 .map(Numeric::value)

@@ -221,7 +221,8 @@ public final class ServiceBuilder {
 
     /**
      * Limits the size of all rows, timers, undelivered events and idempotency keys; 256 MiB by default. Each counts as
-     * its key, its JSON and 120 bytes. A command that would grow the state beyond it is refused with
+     * its key, its JSON and 120 bytes, except that from feature level 3 on, an idempotency key of any length counts as
+     * about 145 bytes plus its result. A command that would grow the state beyond it is refused with
      * {@link Refusal.QuotaExceeded}. Commands that remove rows, and commands that durable consumers submit, may use a
      * reserve beyond it. A changed quota applies once all members run with it.
      */

@@ -181,7 +181,9 @@ public final class ServiceClient {
      * KiB fails the command.
      *
      * <p>A key that begins with a {@link Delivery#id} is kept for as long as its event can be delivered again. A
-     * {@link HandlerException} is not kept for it, so that the event gets through once the handler is fixed.
+     * {@link HandlerException} is not kept for it, so that the event gets through once the handler is fixed. With such
+     * a key, {@link RaftException.Rejected} takes the place of {@link Refusal.KeyReused} and
+     * {@link Refusal.QuotaExceeded}.
      *
      * @param idempotencyKey 1 to 255 characters. All callers share the keys of a service or shard, so begin a key that
      *     a user has chosen with the id of that user
@@ -314,9 +316,9 @@ public final class ServiceClient {
 
     /**
      * Runs a side effect for each event of a durable consumer, in order and at least once. Subscribe in every process:
-     * only one of them works at a time, and another takes over within 10 s if it dies. An effect that fails is logged
-     * and tried again, here and by other workers, and later events wait for it. Meanwhile the event is listed by the
-     * command {@code raft failed}.
+     * only one of them works at a time, and another takes over after about 10 s if it dies. An effect that fails is
+     * logged and tried again, here and by other workers, and later events wait for it. Meanwhile the event is listed by
+     * the command {@code raft failed}.
      *
      * @param effect must not block; it is cancelled if this process loses contact with the cluster
      * @return runs until it is cancelled, and completes when the node or client is closed
