@@ -9,6 +9,7 @@ import io.github.reactiveraft.tables.Command;
 import io.github.reactiveraft.tables.DurableConsumer;
 import io.github.reactiveraft.tables.HandlerException;
 import io.github.reactiveraft.tables.Query;
+import io.github.reactiveraft.tables.Refusal;
 import io.github.reactiveraft.tables.Service;
 import io.github.reactiveraft.tables.ServiceClient;
 import io.github.reactiveraft.tables.ServiceMessage;
@@ -68,6 +69,7 @@ class FailingHandlersTest {
     private final Service service = Service.named("totals")
             .table(TOTALS)
             .consumer(MAILER)
+            .quota(64 << 10)
             .handlerTimeout(Duration.ofSeconds(1))
             .command(Add.class, (add, tx) -> {
                 tx.emit(new Added(add.amount()));
@@ -168,6 +170,22 @@ class FailingHandlersTest {
         assertThat(loopCount).hasValue(2);
         assertThat(node.health().isLive()).isFalse();
         assertThat(client.submit(new Add(1)).block(WAIT)).isEqualTo(4);
+    }
+
+    @Test
+    void fullQuotaDoesNotHideThatTheNodeNeedsARestart() {
+        ServiceClient client = start("heap");
+        StepVerifier.create(Flux.range(0, 10_000)
+                        .concatMap(i -> client.submit(new Add(1)))
+                        .then())
+                .expectError(Refusal.class)
+                .verify(WAIT);
+        assertThat(Objects.requireNonNull(node).health().reason()).contains("quota");
+
+        assertFails(client.submit(new Loop(1)), "handlerTimeout");
+        assertFails(client.submit(new Loop(2)), "handlerTimeout");
+
+        assertThat(node.health().isLive()).isFalse();
     }
 
     @ParameterizedTest

@@ -546,13 +546,12 @@ public final class NodeRuntime<C, Q, R> {
 
     public Health health() {
         Diagnosis found = diagnosis();
-        Health own = upgrades.conclude(
-                withRestartReason(health.conclude(publisher.status(), loop.view(), found, disk.sinceCheck())));
-        return group.heap()
+        Health own = upgrades.conclude(health.conclude(publisher.status(), loop.view(), found, disk.sinceCheck()));
+        return withRestartReason(group.heap()
                 .quotaProblem(group.settings().group())
                 .filter(full -> own.isReady() && found.isHealthy())
-                .map(full -> new Health(own.readiness(), true, full))
-                .orElse(own);
+                .map(full -> new Health(own.readiness(), own.isLive(), full))
+                .orElse(own));
     }
 
     /** A process that needs a restart is not live, though it may still serve. */
