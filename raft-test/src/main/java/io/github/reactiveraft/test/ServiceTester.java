@@ -65,6 +65,9 @@ public final class ServiceTester {
 
     private ServiceReplica replica;
 
+    /** What the handler of the current request has thrown. A repetition with the same key runs no handler. */
+    private @Nullable HandlerException requestFailure;
+
     private ServiceTester(Service service, byte @Nullable [] snapshot) {
         replica = logs.quietly(() -> new ServiceReplica(service, snapshot, check));
     }
@@ -116,7 +119,7 @@ public final class ServiceTester {
 
     /**
      * Executes a command like {@link #submit(Command)}, with an {@link ServiceClient#submit(Command, String)
-     * idempotency key}.
+     * idempotency key}. If the command has failed before, the {@link HandlerException} has no cause.
      */
     public <R> R submit(Command<R> command, String idempotencyKey) {
         return execute(command, Objects.requireNonNull(idempotencyKey, "idempotencyKey"));
@@ -257,7 +260,12 @@ public final class ServiceTester {
     private void onFailure(String name, RuntimeException thrown) {
         Throwable cause =
                 thrown instanceof HandlerException && thrown.getCause() instanceof Error error ? error : thrown;
-        failures.add(new HandlerException("The " + name + " has failed with " + cause, cause));
+        HandlerException failure = new HandlerException("The " + name + " has failed with " + cause, cause);
+        if (name.startsWith("command ") || name.startsWith("query ")) {
+            requestFailure = failure;
+        } else {
+            failures.add(failure);
+        }
     }
 
     private static ServiceMessage message(Object request, @Nullable String key) {
@@ -274,7 +282,9 @@ public final class ServiceTester {
         try {
             return (R) Outcomes.open(outcome, Signature.of(request.getClass()).result());
         } catch (HandlerException withoutCause) {
-            throw failures.remove(failures.size() - 1);
+            throw Objects.requireNonNullElse(requestFailure, withoutCause);
+        } finally {
+            requestFailure = null;
         }
     }
 }

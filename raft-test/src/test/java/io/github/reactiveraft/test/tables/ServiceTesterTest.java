@@ -88,6 +88,35 @@ class ServiceTesterTest {
     }
 
     @Test
+    void repeatedKeyGetsItsOwnFailureAndNotThatOfATimer() {
+        shop.submit(new Reserve("ink", 1));
+        shop.advance(Duration.ofSeconds(1));
+
+        for (int attempt = 0; attempt < 3; attempt++) {
+            assertThatThrownBy(() -> shop.submit(new Share("pen", 0), "key"))
+                    .isInstanceOf(HandlerException.class)
+                    .hasMessageContaining("ArithmeticException");
+        }
+
+        assertThat(shop.failures()).hasSize(1);
+    }
+
+    @Test
+    void failureWhoseKeyDoesNotFitIsRefusedSoThatItDoesNotLookFinal() {
+        for (int i = 0; i < 100; i++) {
+            shop.submit(new Stock("pen" + i, 1));
+        }
+        shop.upgrade(Shop.first(1).quota(4_096).build());
+
+        assertThatThrownBy(() -> shop.submit(new Share("pen", 0), "key"))
+                .isInstanceOfSatisfying(
+                        Refusal.class,
+                        refusal -> assertThat(refusal.reason(Refusal.QuotaExceeded.class))
+                                .isPresent());
+        assertThat(shop.failures()).isEmpty();
+    }
+
+    @Test
     void moreTimersThanOneEntryRunsAllFire() {
         for (int i = 0; i < 600; i++) {
             shop.submit(new Stock("pen" + i, 1));

@@ -110,12 +110,20 @@ final class KeyedRun {
         }
         // The caller may have acted on a failure, as by paying in another way. So a repetition must not succeed.
         // But an event is delivered until it succeeds, which it could not do even after a fix.
-        if (ended.hasFailed() && delivery == null && draft.capacity.hasRoom()) {
-            PendingTransaction onlyKey = new PendingTransaction(state, 0, true);
-            keep(ended.outcome(), onlyKey);
-            draft.commit(new Commit(onlyKey));
+        return ended.hasFailed() && delivery == null ? keepOrRefuse(ended.outcome()) : ended.outcome();
+    }
+
+    /** If the key does not fit, the caller gets the refusal of a full service, which says that it may try again. */
+    private JsonMessage keepOrRefuse(JsonMessage failure) {
+        PendingTransaction onlyKey = new PendingTransaction(state, 0, true);
+        keep(failure, onlyKey);
+        Commit commit = new Commit(onlyKey);
+        Refusal full = draft.capacity.refusalOf(commit, this);
+        if (full != null) {
+            return Outcomes.refused(full);
         }
-        return ended.outcome();
+        draft.commit(commit);
+        return failure;
     }
 
     /** A consumer may undo its first step after a refusal, so it gets one only if the command can never take effect. */
