@@ -60,7 +60,8 @@ public interface HeapBudget {
     }
 
     /**
-     * Reports to the node whether the state machine's own quota is full. While it is, {@link Health#reason} says so.
+     * Reports to the node whether the state machine's own quota is full. While it is, {@link Health#reason} says so,
+     * unless the node has another problem.
      */
     default void quotaFull(boolean isFull) {}
 

@@ -20,7 +20,7 @@ public interface Placement {
     /**
      * The group that a client reaches if it names no group. That is {@code main} or, in a cluster that began as single
      * nodes, the group that those nodes ran. After a restore, it can also be the group that was the main one when the
-     * backup was taken.
+     * backup was taken. It does not reflect {@code HostServer.mainGroup}, with which each host redirects such clients.
      */
     default Optional<GroupStatus> mainGroup() {
         return Optional.ofNullable(groups().get("main"));
