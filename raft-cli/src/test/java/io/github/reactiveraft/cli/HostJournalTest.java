@@ -100,6 +100,26 @@ class HostJournalTest extends HostFixture {
     }
 
     @Test
+    void emptyDirectoryInPlaceOfAMovedOneDoesNotEndItsJournal() throws IOException {
+        createGroups(1);
+        String value = writeIntoJournal();
+        Path crashed = crash();
+        Path journal = files(root.resolve("crashed"), "journal-").get(0);
+        Files.move(crashed, root.resolve("aside"));
+
+        start(1, root.resolve("crashed"));
+        until(now -> now.problems().stream().anyMatch(problem -> problem.contains("keeps the journal " + journal)));
+        assertThat(read("b")).isEqualTo(value);
+        stop(1);
+        Files.move(crashed, root.resolve("empty"));
+        Files.move(root.resolve("aside"), crashed);
+        start(1, root.resolve("crashed"));
+
+        assertThat(read("a")).isEqualTo(value);
+        until(now -> Files.notExists(journal) && now.problems().isEmpty());
+    }
+
+    @Test
     void recoveryFromOneHostKeepsWhatOnlyItsJournalHas() throws IOException {
         createGroups(2);
         String value = writeIntoJournal();

@@ -32,6 +32,7 @@ public final class CrashDisk implements Disk {
     private final int tornCount;
     private final SortedSet<String> locks = new TreeSet<>();
     private final DiskFaults faults = new DiskFaults();
+    private boolean isMoved;
 
     /** An empty disk. */
     public CrashDisk() {
@@ -88,6 +89,7 @@ public final class CrashDisk implements Disk {
     private CrashDisk successor(CrashDirectory left, int lost, int torn) {
         CrashDisk disk = new CrashDisk(left, new TreeSet<>(directories), lost, torn);
         disk.faults.room(faults.room());
+        disk.isMoved = isMoved;
         return disk;
     }
 
@@ -98,6 +100,23 @@ public final class CrashDisk implements Disk {
             throw new IllegalArgumentException(name + " has no byte " + position);
         }
         file.flip(position, mask);
+    }
+
+    /**
+     * Makes each read of a sector fail, also after a restart, until the whole sector is written again.
+     *
+     * @param sector the number of the sector in the file, from 0
+     */
+    public void breakSector(String name, int sector) {
+        existingToSpoil(name).breakSector(sector);
+    }
+
+    /**
+     * Moves the directory away if the argument is true, and back if it is false. While it is away, open files still
+     * work, but no file can be found or created. That lasts through restarts.
+     */
+    public void moved(boolean enabled) {
+        isMoved = enabled;
     }
 
     /**
@@ -221,7 +240,7 @@ public final class CrashDisk implements Disk {
     @Override
     public List<String> list(String directory) throws IOException {
         faults.requireDescriptor();
-        return names.list(directory);
+        return isMoved ? List.of() : names.list(directory);
     }
 
     @Override
@@ -238,7 +257,7 @@ public final class CrashDisk implements Disk {
     @Override
     public DiskFile open(String name, boolean create) throws IOException {
         faults.requireDescriptor();
-        if (!directories.contains(CrashDirectory.directory(name))) {
+        if (isMoved || !directories.contains(CrashDirectory.directory(name))) {
             throw new NoSuchFileException(locate(name), null, "no such directory");
         }
         Inode file = names.file(name);
@@ -285,7 +304,7 @@ public final class CrashDisk implements Disk {
     private Inode existing(String name) throws IOException {
         faults.requirePower();
         Inode file = names.file(name);
-        if (file == null) {
+        if (file == null || isMoved) {
             throw new NoSuchFileException(locate(name));
         }
         return file;

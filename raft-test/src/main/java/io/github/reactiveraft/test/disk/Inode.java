@@ -1,11 +1,15 @@
 package io.github.reactiveraft.test.disk;
 
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +22,7 @@ final class Inode {
     /** What stood in a sector before it was written last. */
     private final SortedMap<Integer, byte[]> former;
 
+    private final NavigableSet<Long> badSectors = new TreeSet<>();
     private @Nullable Misread misread;
 
     private static final class Misread {
@@ -137,15 +142,37 @@ final class Inode {
     }
 
     Inode copy() {
-        return new Inode(seen.copy(), durable.copy(), new ArrayList<>(pending), new TreeMap<>(former));
+        return withBadSectors(new Inode(seen.copy(), durable.copy(), new ArrayList<>(pending), new TreeMap<>(former)));
+    }
+
+    private Inode withBadSectors(Inode successor) {
+        successor.badSectors.addAll(badSectors);
+        return successor;
+    }
+
+    void breakSector(long number) {
+        badSectors.add(number);
+    }
+
+    private NavigableSet<Long> badSectorsIn(long position, int length) {
+        return length == 0 || badSectors.isEmpty()
+                ? Collections.emptyNavigableSet()
+                : badSectors.subSet(
+                        position / CrashDisk.SECTOR_BYTES,
+                        true,
+                        (position + length - 1) / CrashDisk.SECTOR_BYTES,
+                        true);
     }
 
     int size() {
         return seen.size;
     }
 
-    int read(long position, ByteBuffer target) {
+    int read(long position, ByteBuffer target) throws IOException {
         int count = (int) Math.max(0, Math.min(target.remaining(), seen.size - position));
+        if (!badSectorsIn(position, count).isEmpty()) {
+            throw new IOException("Input/output error");
+        }
         if (count > 0) {
             int start = target.position();
             target.put(seen.bytes, Math.toIntExact(position), count);
@@ -185,7 +212,16 @@ final class Inode {
         return before == null ? now : Arrays.copyOf(before, now.length);
     }
 
-    void write(long position, ByteBuffer source) {
+    /** Replaces the bad sectors that it covers. It fails if it would have to read a part of one. */
+    void write(long position, ByteBuffer source) throws IOException {
+        NavigableSet<Long> bad = badSectorsIn(position, source.remaining());
+        if (!bad.isEmpty()) {
+            if (bad.first() * CrashDisk.SECTOR_BYTES < position
+                    || (bad.last() + 1) * CrashDisk.SECTOR_BYTES > position + source.remaining()) {
+                throw new IOException("Input/output error");
+            }
+            bad.clear();
+        }
         byte[] bytes = new byte[source.remaining()];
         source.get(bytes);
         int end = Math.toIntExact(position) + bytes.length;
@@ -232,7 +268,7 @@ final class Inode {
                 default -> cut.onTorn(change.tear(left, cut.random()), change.partCount());
             }
         }
-        return new Inode(left.copy(), left, new ArrayList<>(), new TreeMap<>(former));
+        return withBadSectors(new Inode(left.copy(), left, new ArrayList<>(), new TreeMap<>(former)));
     }
 
     private void change(Change change) {

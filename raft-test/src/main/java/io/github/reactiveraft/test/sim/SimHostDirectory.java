@@ -43,8 +43,8 @@ public final class SimHostDirectory {
     private final Map<String, Import> imports = new TreeMap<>();
     private boolean isFull;
 
-    /** The journal is small, so that it wraps around often. */
-    int journalBytes = 16 * 1024;
+    /** The journal is small, so that it wraps around often, but its blocks are still whole sectors. */
+    int journalBytes = 64 * 1024;
 
     private record Import(CrashDisk files, ClusterId id) {}
 

@@ -10,6 +10,7 @@ import io.github.reactiveraft.core.internal.files.JournaledLog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongConsumer;
 import reactor.core.publisher.Mono;
 
 /**
@@ -27,7 +28,7 @@ final class SimStorage extends ForwardingStorage implements JournaledLog {
 
     SimStorage(LogStorage storage, NodeId node, ClusterObserver watch) {
         super(storage);
-        this.journaled = storage instanceof JournaledLog log ? log : writes -> Optional.empty();
+        this.journaled = storage instanceof JournaledLog log ? log : (writes, onSync) -> Optional.empty();
         this.node = node;
         this.watch = watch;
     }
@@ -66,8 +67,8 @@ final class SimStorage extends ForwardingStorage implements JournaledLog {
     }
 
     @Override
-    public Optional<Mono<Void>> tryWrite(List<LogWrite> writes) {
-        return journaled.tryWrite(writes).map(durable -> {
+    public Optional<Mono<Void>> tryWrite(List<LogWrite> writes, LongConsumer onSync) {
+        return journaled.tryWrite(writes, onSync).map(durable -> {
             watch.onWriting(node, writes);
             return durable.doOnSuccess(none -> watch.onWritten(node, writes));
         });

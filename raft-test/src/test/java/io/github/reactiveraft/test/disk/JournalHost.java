@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.model.EntryBatch;
 import io.github.reactiveraft.api.model.HardState;
+import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.api.model.Recovered;
 import io.github.reactiveraft.api.spi.LogWrite;
 import io.github.reactiveraft.api.spi.NodeTime;
@@ -15,19 +16,23 @@ import io.github.reactiveraft.core.storage.Disk;
 import io.github.reactiveraft.core.storage.internal.journal.HostJournal;
 import io.github.reactiveraft.core.storage.internal.journal.JournalAccess;
 import io.github.reactiveraft.core.storage.internal.journal.JournalDirectories;
+import io.github.reactiveraft.core.storage.internal.journal.JournalMark;
 import io.github.reactiveraft.core.storage.internal.log.SegmentSizes;
 import io.github.reactiveraft.core.storage.internal.recovery.FileLogStorage;
 import io.github.reactiveraft.test.contract.LogStorageContract;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.SplittableRandom;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
@@ -36,7 +41,7 @@ import reactor.test.StepVerifier;
 /** Three logs with their journal on simulated disks, and what each log must have. Its threads run in a random order. */
 final class JournalHost implements JournalDirectories, NodeTime {
 
-    static final int JOURNAL_BYTES = 8192;
+    static final int JOURNAL_BYTES = 16 * 1024;
 
     private static final int[] PAYLOADS = {0, 30, 200, 200, 1024};
 
@@ -51,11 +56,37 @@ final class JournalHost implements JournalDirectories, NodeTime {
     private final Queue<Runnable> thread = new ArrayDeque<>();
     private final Queue<Runnable> loops = new ArrayDeque<>();
     private HostJournal journal;
-    private long nanos;
+    private final int journalBytes;
+    long nanos;
+    final List<Long> syncNanos = new ArrayList<>();
 
     JournalHost(long script) {
+        this(script, JOURNAL_BYTES);
+    }
+
+    JournalHost(long script, int journalBytes) {
+        this.journalBytes = journalBytes;
         random = new SplittableRandom(script);
         journal = restart(disk -> disk);
+    }
+
+    /** Opens the logs, and lets all of them join the journal. */
+    JournalHost busy() {
+        logs.forEach(Log::open);
+        logs.forEach(Log::vote);
+        IntStream.range(0, 8).forEach(round -> round(1));
+        assertThat(logs).allMatch(log -> log.disk.names("").contains(JournalMark.NAME));
+        return this;
+    }
+
+    String journalName() {
+        return journals.names("").get(0);
+    }
+
+    /** Returns the journals that are kept for a directory that cannot be seen. */
+    List<String> cleanUp(boolean doAllServe) {
+        journal.cleanup(() -> doAllServe).run();
+        return journal.keptFiles();
     }
 
     /** One group's log. */
@@ -69,11 +100,17 @@ final class JournalHost implements JournalDirectories, NodeTime {
         private @Nullable FileLogStorage storage;
         private boolean isWriting;
 
-        final StorageIdentity identity;
+        StorageIdentity identity;
 
         Log(long directoryId) {
             identity = new StorageIdentity(
                     "shop", "orders", NodeId.of("n1"), StorageModel.IDENTITY.founders(), directoryId, 1024);
+        }
+
+        /** Call this before the first start. */
+        void makeOnlyVoter() {
+            Membership alone = new Membership(new TreeSet<>(List.of(identity.node())));
+            identity = new StorageIdentity("shop", "orders", identity.node(), alone, identity.newIncarnation(), 1024);
         }
 
         FileLogStorage storage() {
@@ -94,7 +131,7 @@ final class JournalHost implements JournalDirectories, NodeTime {
             FileLogStorage opened = newStorage();
             Recovered recovered = opened.open(identity);
             assertThat(recovered.isDoubtful()).isFalse();
-            StorageModel found = StorageModel.in(opened, recovered);
+            StorageModel found = StorageModel.in(opened, recovered, identity);
             assertThat(possible).contains(found);
             possible = List.of(found);
             storage = opened;
@@ -124,7 +161,7 @@ final class JournalHost implements JournalDirectories, NodeTime {
             FileLogStorage open = storage();
             List<StorageModel> after = List.of(possible.get(0).after(writes));
             possible = possible.get(0).during(writes);
-            Optional<Mono<Void>> shared = open.tryWrite(writes);
+            Optional<Mono<Void>> shared = open.tryWrite(writes, syncNanos::add);
             if (shared.isEmpty()) {
                 open.write(writes);
                 possible = after;
@@ -198,6 +235,9 @@ final class JournalHost implements JournalDirectories, NodeTime {
                 assertThat(failure.reason()).isIn(StorageException.Reason.IO, StorageException.Reason.FULL);
                 log.close();
             }
+            if (step % 10 == 0) {
+                cleanUp(logs.stream().allMatch(each -> each.storage != null));
+            }
             for (Queue<Runnable> queue : queues()) {
                 if (!queue.isEmpty() && random.nextInt(4) > 0) {
                     queue.remove().run();
@@ -244,7 +284,7 @@ final class JournalHost implements JournalDirectories, NodeTime {
 
     @Override
     public int journalBytes() {
-        return JOURNAL_BYTES;
+        return journalBytes;
     }
 
     @Override

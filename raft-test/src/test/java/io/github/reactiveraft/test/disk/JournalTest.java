@@ -26,9 +26,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Collections;
 import java.util.List;
-import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.TreeSet;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -86,6 +84,7 @@ class JournalTest {
             host.stop();
         }
         assertSurvivesPowerCut(host);
+        host.cleanUp(true);
         host.stop();
         assertThat(host.journals.names("")).isEmpty();
     }
@@ -122,12 +121,7 @@ class JournalTest {
 
     /** Three logs that have all joined the journal. */
     private static JournalHost busy() {
-        JournalHost host = new JournalHost(1);
-        host.logs.forEach(JournalHost.Log::open);
-        host.logs.forEach(JournalHost.Log::vote);
-        IntStream.range(0, 7).forEach(round -> host.round(1));
-        assertThat(host.logs).allMatch(log -> log.disk.names("").contains(JournalMark.NAME));
-        return host;
+        return new JournalHost(1).busy();
     }
 
     @Test
@@ -182,17 +176,16 @@ class JournalTest {
     }
 
     @Test
-    void everyDamagedByteIsHarmlessOrReported() {
-        Set<Long> doubtfulCounts = new TreeSet<>();
-        for (int position = 0; position < JournalHost.JOURNAL_BYTES / 4; position++) {
-            JournalHost host = busy();
-            host.restart(CrashDisk::kill);
-            host.journals.flip(host.journals.names("").get(0), position, 1 << position % 8);
-            doubtfulCounts.add(
-                    host.logs.stream().filter(JournalTest::isDoubtful).count());
-        }
-        // Damage to the copy of a frame concerns only its own log.
-        assertThat(doubtfulCounts).contains(0L, 1L);
+    void syncIsTimedWithoutTheWaitForThreads() {
+        JournalHost host = busy();
+        host.syncNanos.clear();
+        host.journals.guard(() -> ++host.nanos > 0);
+
+        host.logs.forEach(log -> log.append(1));
+        host.nanos += 1_000;
+        host.finishTasks();
+
+        assertThat(host.syncNanos).as("one write and one sync").containsExactly(2L, 2L, 2L);
     }
 
     private static boolean isDoubtful(JournalHost.Log log) {
@@ -272,6 +265,7 @@ class JournalTest {
 
         host.restart(CrashDisk::kill);
         host.logs.forEach(JournalHost.Log::open);
+        host.cleanUp(true);
         host.stop();
         assertThat(host.journals.names("")).isEmpty();
     }
@@ -346,8 +340,10 @@ class JournalTest {
         JournalHost host = busy();
         host.logs.get(0).storage().releaseBuffers();
         host.restart(CrashDisk::kill);
-        host.journals.failRead();
+        IntStream.range(0, JournalHost.JOURNAL_BYTES / CrashDisk.SECTOR_BYTES)
+                .forEach(sector -> host.journals.breakSector(host.journalName(), sector));
 
-        assertThat(host.logs).noneMatch(JournalTest::isDoubtful);
+        host.logs.get(0).open();
+        assertThatThrownBy(host.logs.get(1)::open).hasMessageContaining(host.journalName() + " cannot be read");
     }
 }

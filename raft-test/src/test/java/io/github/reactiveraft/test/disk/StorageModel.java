@@ -42,11 +42,15 @@ record StorageModel(HardState hardState, EntryBatch log) {
 
     /** The same of one that was opened. */
     static StorageModel in(LogStorage storage, Recovered recovered) {
+        return in(storage, recovered, IDENTITY);
+    }
+
+    static StorageModel in(LogStorage storage, Recovered recovered, StorageIdentity identity) {
         EntryBatch log = LogStorageContract.all(storage, recovered.lastIndex(), 3_000);
         assertThat(recovered.lastIndex()).isEqualTo(log.lastIndex());
         assertThat(recovered.termRuns()).isEqualTo(log.termRuns());
         assertThat(recovered.lastTimestamp()).isEqualTo(log.isEmpty() ? 0 : log.timestamp(log.lastIndex()));
-        assertThat(recovered.membership()).isEqualTo(IDENTITY.founders());
+        assertThat(recovered.membership()).isEqualTo(identity.founders());
         return new StorageModel(recovered.hardState(), log);
     }
 

@@ -60,6 +60,18 @@ final class ReplicaSlot {
         return isCurrent && view != null && !group.isHeldBy(self) && !mayBeNeeded(view, group) ? Goal.DELETE : Goal.RUN;
     }
 
+    /** Whether the group counts on the directory that is here now, so that an earlier one can never return. */
+    boolean serves() {
+        return replica != null
+                && !replica.node().status().hasEnded()
+                && replica.report().isReady();
+    }
+
+    /** Whether the replica has failed, or runs on an empty directory. */
+    boolean mayLackDirectory() {
+        return replica == null ? !problem.isEmpty() : !replica.view().binding().isBound();
+    }
+
     static boolean hasOtherLog(RaftView view, CatalogGroup group) {
         ClusterIdentity own = view.binding().bound();
         return own != null && !group.clusterId().orElse(own.id()).equals(own.id());

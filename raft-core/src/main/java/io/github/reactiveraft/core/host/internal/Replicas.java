@@ -51,6 +51,7 @@ final class Replicas {
     private final HostHeaps heaps;
     private final OneWayPeers oneWay;
     private final SortedMap<String, ReplicaSlot> slots = new TreeMap<>();
+    private final JournalCleanup journals;
     private final RunningReplicas running = new RunningReplicas();
 
     private final Map<String, HostedReplica> routes = new ConcurrentSkipListMap<>();
@@ -78,6 +79,7 @@ final class Replicas {
         this.budgets = budgets;
         this.heaps = heaps;
         this.oneWay = oneWay;
+        this.journals = new JournalCleanup(parts, loop, slots.values());
         onDisk.forEach(this::found);
     }
 
@@ -130,6 +132,9 @@ final class Replicas {
         waiting.clear();
         waiting.addAll(slots.values());
         proceed();
+        if (!isStarting() && !isClosing) {
+            journals.proceed(catalog, isCurrent);
+        }
     }
 
     private void proceed() {
@@ -315,7 +320,7 @@ final class Replicas {
         return parts.settings().members().size() == 1 && catalog.hosts().size() > 1
                 ? "Host " + parts.self()
                         + " is the only initial host, so with an empty directory it would bootstrap a second cluster: set it to join"
-                : "";
+                : journals.problem();
     }
 
     /** Completes when all replicas have ended. */

@@ -44,14 +44,23 @@ final class DiskDamage {
         return true;
     }
 
-    /** A segment with another behind it was synced whole, so nothing in it can be a torn write. */
+    /**
+     * A segment with another behind it was synced whole, so nothing in it can be a torn write. A quarter of the rot
+     * makes its sector unreadable.
+     */
     private boolean rotEntry(CrashDisk disk) {
         List<String> segments = segments(disk);
         if (segments.size() < 2) {
             return false;
         }
         String segment = segments.get(random.nextInt(segments.size() - 1));
-        disk.flip(segment, random.nextLong(disk.size(segment)), mask());
+        long position = random.nextLong(disk.size(segment));
+        int mask = mask();
+        if (position % 4 == 0) {
+            disk.breakSector(segment, (int) (position / CrashDisk.SECTOR_BYTES));
+        } else {
+            disk.flip(segment, position, mask);
+        }
         return true;
     }
 

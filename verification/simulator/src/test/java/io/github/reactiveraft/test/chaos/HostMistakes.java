@@ -31,6 +31,7 @@ final class HostMistakes {
         LOSE_CATALOG_COPY,
         MISSING_JOURNAL,
         DAMAGE_JOURNAL,
+        MOVE_GROUP,
         SWAP_HOSTS,
         SWAP_GROUPS,
         OLD_COPY,
@@ -72,6 +73,7 @@ final class HostMistakes {
             case LOSE_CATALOG_COPY -> whileDown(host, directory.catalogCopy()::replace);
             case MISSING_JOURNAL -> moveJournalAway(host);
             case DAMAGE_JOURNAL -> damageJournal(host);
+            case MOVE_GROUP -> moveAway(host, directory.group(group));
             case SWAP_HOSTS -> swapHosts(host, machines.any(cluster.hosts()));
             case SWAP_GROUPS -> swapGroups(host, group, machines.any(directory.groups()));
             case OLD_COPY -> canSpareAll(host) && setBack(host);
@@ -87,10 +89,24 @@ final class HostMistakes {
         };
     }
 
-    private void flipBits(CrashDisk disk) {
-        disk.names("").stream()
-                .filter(name -> disk.size(name) > 0)
-                .forEach(name -> disk.flip(name, machines.random.nextLong(disk.size(name)), 1));
+    /** Flips a bit of each file, or makes one of its sectors unreadable. */
+    private void damage(CrashDisk disk) {
+        for (String name : disk.names("")) {
+            if (disk.size(name) > 0 && machines.random.nextBoolean()) {
+                disk.flip(name, machines.random.nextLong(disk.size(name)), 1);
+            } else if (disk.size(name) > 0) {
+                disk.breakSector(name, machines.random.nextInt(DiskDamage.sectorCount(disk, name)));
+            }
+        }
+    }
+
+    /** The host goes on without the replica, and must keep its journal. */
+    private boolean moveAway(SimHost host, SimDisk replica) {
+        machines.allowFailure(replica, StorageException.Reason.IO);
+        return forAWhile(
+                List.of(host),
+                () -> replica.disk().moved(true),
+                () -> replica.disk().moved(false));
     }
 
     /** The replicas that need it refuse to start until it is back. The others get no new one meanwhile. */
@@ -121,7 +137,7 @@ final class HostMistakes {
         }
         // After a power cut, damage to the last write could not be told from a torn write.
         machines.crash(host, false);
-        flipBits(host.directory().journal().disk());
+        damage(host.directory().journal().disk());
         machines.logs(host).forEach((group, disk) -> {
             if (needsJournal(disk)) {
                 group.checks().onDamaged(host.id());

@@ -92,12 +92,12 @@ public final class LogWriter {
         writing = group;
         List<LogWrite> writes = new ArrayList<>(group.size());
         group.forEach(write -> writes.add(toWrite(write)));
-        Optional<Mono<Void>> shared = storage instanceof JournaledLog log ? log.tryWrite(writes) : Optional.empty();
+        Optional<Mono<Void>> shared =
+                storage instanceof JournaledLog log ? log.tryWrite(writes, stopwatch::record) : Optional.empty();
         if (shared.isPresent()) {
-            Runnable onEnd = stopwatch.start();
+
             return shared.get()
                     .then(Mono.fromSupplier(() -> {
-                        onEnd.run();
                         writing = List.of();
                         return group;
                     }))

@@ -11,8 +11,6 @@ public interface Stopwatch {
     /** Does the work, on this thread. */
     <T> T time(Supplier<T> work);
 
-    /** Begins to time work that ends on any thread, which then runs the result. */
-    default Runnable start() {
-        return () -> {};
-    }
+    /** Reports work that somebody else has timed; from any thread. */
+    default void record(long nanos) {}
 }

@@ -109,9 +109,8 @@ public final class NodeMeters implements StepObserver, RequestObserver {
     public Stopwatch stopwatch(ObjLongConsumer<Listener> method) {
         return new Stopwatch() {
             @Override
-            public Runnable start() {
-                long begunAt = time.nanos();
-                return () -> tellTime(method, begunAt);
+            public void record(long nanos) {
+                tell(listener -> method.accept(listener, nanos));
             }
 
             @Override

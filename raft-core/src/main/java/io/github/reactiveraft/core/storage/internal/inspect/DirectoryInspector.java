@@ -40,7 +40,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Inspects a directory with the code that recovers it, and without writing. Holds the same lock as a node. */
@@ -233,15 +232,20 @@ public final class DirectoryInspector implements Closeable {
         StorageVerdict loss = isAlone ? StorageVerdict.CORRUPT : StorageVerdict.DOUBTFUL;
         EntryId lacking = snapshots.judge(log.index(), log.start(), loss);
         EntryId stored = readStored(names, term);
+        boolean isLossAccepted = log.lacksOnlyJournalRecords() && !names.contains(JournalMark.NAME);
+        noteJournal(names);
         EntryId lastKnown = MissingTailFile.latestMissing(
                 List.of(
                         lacking,
                         stored == null ? EntryId.NONE : stored,
-                        log.lastKnown(term),
-                        judgeJournal(names, loss, term)),
+                        isLossAccepted ? EntryId.NONE : log.lastKnown(term)),
                 log.index().lastEntry(),
                 snapshots.newest());
-        log.judge(lastKnown.equals(EntryId.NONE) ? StorageVerdict.CLEAN : loss);
+        if (isLossAccepted && lastKnown.equals(EntryId.NONE)) {
+            log.giveUp();
+        } else {
+            log.judge(lastKnown.equals(EntryId.NONE) ? StorageVerdict.CLEAN : loss);
+        }
         if (lastKnown.equals(EntryId.NONE)) {
             log.dropStranded();
         }
@@ -369,13 +373,7 @@ public final class DirectoryInspector implements Closeable {
         }
     }
 
-    /** Returns the entry that the log may have reached if the journal cannot complete it, and otherwise none. */
-    private EntryId judgeJournal(List<String> names, StorageVerdict verdict, long term) {
-        Optional<StorageException> loss = replay.loss(disk, log.framesEnd());
-        if (loss.isPresent()) {
-            findings.refuse(verdict, "", 0, 0, loss.get());
-            return MissingTailFile.endOfTerm(term);
-        }
+    private void noteJournal(List<String> names) {
         if (replay.isTorn()) {
             findings.note(StorageVerdict.TORN_TAIL, JournalMark.NAME, 0, 0, JournalReplay.TORN);
         }
@@ -383,6 +381,5 @@ public final class DirectoryInspector implements Closeable {
             String what = "the last entries are in the host's journal, so copy this directory only together with that";
             findings.note(StorageVerdict.CLEAN, JournalMark.NAME, 0, 0, what);
         }
-        return EntryId.NONE;
     }
 }

@@ -7,6 +7,7 @@ import io.github.reactiveraft.core.storage.DiskFile;
 import io.github.reactiveraft.core.storage.StorageFinding;
 import io.github.reactiveraft.core.storage.StorageVerdict;
 import io.github.reactiveraft.core.storage.internal.file.StorageErrors;
+import io.github.reactiveraft.core.storage.internal.journal.JournalMark;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -81,6 +82,14 @@ final class InspectionFindings {
         if (!verdict.isSound()) {
             refusal = refusal == null ? why : refusal;
         }
+    }
+
+    /** The same for damage to a journal whose mark an operator has deleted. */
+    void giveUp(int number) {
+        StorageFinding finding = found.get(number);
+        String more =
+                "; " + JournalMark.NAME + " was deleted, so the last replica of a group goes on without these entries";
+        found.set(number, finding.judged(StorageVerdict.DOUBTFUL, finding.what() + more));
     }
 
     void note(StorageVerdict verdict, String file, long offset, long byteCount, String what) {

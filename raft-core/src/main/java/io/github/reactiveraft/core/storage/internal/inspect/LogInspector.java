@@ -61,9 +61,9 @@ final class LogInspector implements Closeable, LogScan.Report {
         return scan == null ? EntryId.NONE : scan.log().lastKnown(term);
     }
 
-    /** See {@link LogScan#framesEnd}. */
-    long framesEnd() {
-        return scan == null ? 0 : scan.framesEnd();
+    /** See {@link LogScan#lacksOnlyJournalRecords}. */
+    boolean lacksOnlyJournalRecords() {
+        return scan != null && scan.lacksOnlyJournalRecords();
     }
 
     /** See {@link LogScanResult#isAlone}. */
@@ -118,7 +118,7 @@ final class LogInspector implements Closeable, LogScan.Report {
         if (isSuspect) {
             reading.suspect();
         }
-        reading.read(opened.subList(first, opened.size()));
+        reading.read(opened.subList(first, opened.size()), replay.synced());
     }
 
     /** Opens a segment, or reports why a node could not. */
@@ -175,6 +175,11 @@ final class LogInspector implements Closeable, LogScan.Report {
     /** Ignores entries behind damage, because the log is complete without them. */
     void dropStranded() {
         scan = null;
+    }
+
+    /** An operator has accepted the loss, so the damage does not prevent a forced recovery. */
+    void giveUp() {
+        damages.keySet().forEach(findings::giveUp);
     }
 
     /** Sets the verdict of all damage found. */

@@ -1,21 +1,20 @@
 package io.github.reactiveraft.core.storage.internal.journal;
 
 import io.github.reactiveraft.api.spi.NodeTime;
-import io.github.reactiveraft.api.spi.StorageException;
 import io.github.reactiveraft.core.storage.Disk;
-import io.github.reactiveraft.core.storage.internal.file.HardStateFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,7 +25,7 @@ import reactor.core.publisher.Mono;
  * serves them all. Their own segments are written and synced later; see {@code docs/internals/storage.md}.
  *
  * <p>A file is created when a log first asks for it, and is written until the host stops or anything fails. It is never
- * written again after that, and is deleted once no directory needs it. For any thread.
+ * written again after that, and {@link OldJournals} deletes it. For any thread.
  */
 public final class HostJournal {
 
@@ -42,8 +41,12 @@ public final class HostJournal {
     private final NodeTime time;
     private final RandomGenerator random;
     private final JournalReader reader;
+    private final OldJournals old;
     private final List<JournalWriter> writers = new CopyOnWriteArrayList<>();
     private final AtomicLong nextCreation;
+
+    /** The name of the file that is being created, or empty. */
+    private volatile String creating = "";
 
     /**
      * @param thread runs one task at a time, which may block
@@ -57,8 +60,13 @@ public final class HostJournal {
         this.loops = loops;
         this.time = time;
         this.random = random;
-        this.reader = new JournalReader(disk);
+        this.reader = new JournalReader(disk, this::isWritten);
+        this.old = new OldJournals(storage, disk, reader);
         this.nextCreation = new AtomicLong(time.nanos());
+    }
+
+    public NodeTime time() {
+        return time;
     }
 
     public JournalReader reader() {
@@ -85,6 +93,11 @@ public final class HostJournal {
         return writers.stream().filter(writer -> !writer.isRetired()).findFirst();
     }
 
+    private boolean isWritten(String name) {
+        return name.equals(creating)
+                || writers.stream().anyMatch(writer -> writer.name().equals(name) && !writer.isClosed());
+    }
+
     private void create() {
         if (current().isPresent()) {
             return;
@@ -93,16 +106,21 @@ public final class HostJournal {
             disk.createDirectories("");
             // An application may give each start the same random numbers.
             long id = random.nextLong() ^ time.wallMillis();
-            if (!reader.formerFiles().contains(JournalFile.nameOf(id))) {
-                deleteUnneeded();
-                writers.add(new JournalWriter(new JournalFile(disk, id, storage.journalBytes()), thread, loops));
+            if (!disk.list("").contains(JournalFile.nameOf(id))) {
+                creating = JournalFile.nameOf(id);
+                writers.add(new JournalWriter(new JournalFile(disk, id, storage.journalBytes()), thread, loops, time));
             }
         } catch (IOException failure) {
             LOG.warn(
                     "No journal can be created in {}, so each group syncs by itself, which is slower: {}",
                     disk.locate(""),
                     failure.toString());
-            deleteUnneeded();
+        } finally {
+            creating = "";
+        }
+        if (current().isEmpty()) {
+            // The unfinished file takes the space that the logs need.
+            cleanup(() -> false).run();
         }
     }
 
@@ -122,44 +140,44 @@ public final class HostJournal {
         });
     }
 
+    /** Whether a {@link #cleanup} may find something to delete. */
+    public boolean hasOldFiles() {
+        return old.mayExist() || writers.stream().anyMatch(JournalWriter::isRetired);
+    }
+
+    /** The paths of the journals that the last cleanup has kept for a directory that it could not see. */
+    public List<String> keptFiles() {
+        return old.kept();
+    }
+
+    /**
+     * Returns the work of deleting the journals that no log needs. That work blocks, and may run on any thread.
+     *
+     * @param doAllServe is asked at once, whether each replica of this host is a ready member of its group
+     */
+    public Runnable cleanup(BooleanSupplier doAllServe) {
+        // In this order, because the answer says nothing about a log that fails afterwards.
+        Map<JournalWriter, Set<Long>> ended = new LinkedHashMap<>();
+        writers.forEach(writer -> writer.abandonedLogs().ifPresent(logs -> ended.put(writer, logs)));
+        boolean allServe = doAllServe.getAsBoolean();
+        return () -> {
+            ended.forEach((writer, logs) -> old.add(writer.name(), logs));
+            writers.removeAll(ended.keySet());
+            old.deleteUnneeded(
+                    name -> writers.stream().anyMatch(writer -> writer.name().equals(name)), allServe);
+        };
+    }
+
     /** Closes the journal after all logs are closed. It leaves no file unless a log has failed. */
     public Mono<Void> close() {
         return Mono.create(sink -> thread.execute(() -> {
             try {
                 writers.forEach(JournalWriter::retire);
-                deleteUnneeded();
+                cleanup(() -> false).run();
             } finally {
+                old.close();
                 sink.success();
             }
         }));
-    }
-
-    private void deleteUnneeded() {
-        writers.removeIf(JournalWriter::isUnused);
-        try {
-            List<String> unneeded = new ArrayList<>(disk.list(""));
-            unneeded.removeIf(JournalFile.NAME.asMatchPredicate().negate());
-            writers.forEach(writer -> unneeded.remove(writer.name()));
-            Set<Long> unmarked = new LinkedHashSet<>();
-            for (Disk replica : unneeded.isEmpty() ? List.<Disk>of() : storage.replicaDirectories()) {
-                List<String> names = replica.list("");
-                if (names.contains(JournalMark.NAME)) {
-                    unneeded.remove(JournalMark.read(replica).journalName());
-                } else if (names.contains(HardStateFile.NAME)) {
-                    HardStateFile.lastStart(replica).map(JournalMark::logOf).ifPresent(unmarked::add);
-                }
-                // A mark that was just deleted must not come back after a power cut, when its journal is gone.
-                replica.forceDirectory("");
-            }
-            for (String name : unneeded) {
-                // Somebody may have deleted the mark of a replica that has not started since.
-                if (!reader.hasRecords(name, unmarked)) {
-                    disk.delete(name);
-                }
-            }
-        } catch (IOException | StorageException failure) {
-            LOG.info("Old journals stay in {} for now: {}", disk.locate(""), failure.toString());
-        }
-        reader.forgetScans();
     }
 }

@@ -9,7 +9,7 @@ public interface JournalDirectories {
 
     Disk journalDirectory();
 
-    /** The length of a journal file, a multiple of 512. */
+    /** The length of a journal file, a power of two. */
     int journalBytes();
 
     /** All directories that may have a {@link JournalMark}. */

@@ -1,5 +1,6 @@
 package io.github.reactiveraft.core.storage.internal.journal;
 
+import io.github.reactiveraft.api.model.EntryId;
 import io.github.reactiveraft.core.storage.Disk;
 import io.github.reactiveraft.core.storage.DiskFile;
 import io.github.reactiveraft.core.storage.internal.file.AtomicFile;
@@ -8,8 +9,13 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.channels.ClosedChannelException;
+import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
@@ -18,6 +24,7 @@ final class JournalFile {
 
     static final Pattern NAME = Pattern.compile("journal-([0-9a-f]{16})(\\.tmp)?");
 
+    private static final int PAGE_BYTES = 4096;
     private static final byte[] PADDING = new byte[JournalRecord.HEADER_BYTES];
 
     private final long id;
@@ -25,10 +32,14 @@ final class JournalFile {
     private final DiskFile file;
     private final ByteBuffer buffer;
 
-    private boolean isClosed;
+    /** The last record of each log that has written since {@link #recentFrom}, oldest first. */
+    private final Map<Long, JournalRecord> recent = new LinkedHashMap<>();
+
+    private long recentFrom;
+    private volatile boolean isClosed;
 
     /** What one log wants to have synced. */
-    record Write(long log, EncodedFrames frames, Consumer<Boolean> onEnd) {}
+    record Write(long log, EncodedFrames frames, Consumer<OptionalLong> onEnd) {}
 
     /** The writes of one sync; see {@link JournalRecord} for the offsets. */
     record Batch(long start, long end, long neededFrom, List<Write> writes) {}
@@ -53,6 +64,32 @@ final class JournalFile {
         return size / 8;
     }
 
+    /**
+     * What one bad sector costs: a page, because the kernel reads whole pages. It is less in a simulator's small ring.
+     */
+    static int blockBytes(int size) {
+        return Math.max(JournalRecord.HEADER_BYTES, Math.min(PAGE_BYTES, size / 128));
+    }
+
+    /** Where a batch of so many records ends, including its summary, if the records end at this offset. */
+    long batchEnd(long recordsEnd, int recordCount) {
+        return summaryOffset(recordsEnd) + JournalSummary.sizeFor(copyCount(recordCount));
+    }
+
+    private long summaryOffset(long recordsEnd) {
+        long earliest = recordsEnd + JournalRecord.HEADER_BYTES;
+        return earliest + Math.floorMod(-earliest, blockBytes(size));
+    }
+
+    /** Less than half a block goes to the logs of earlier batches, in case that their summaries are lost too. */
+    private int copyCount(int recordCount) {
+        return recordCount + blockBytes(size) / 128;
+    }
+
+    boolean isClosed() {
+        return isClosed;
+    }
+
     JournalMark markFor(long log) {
         return new JournalMark(id, size, log);
     }
@@ -69,21 +106,43 @@ final class JournalFile {
         buffer.clear();
         for (Write write : batch.writes()) {
             EncodedFrames frames = write.frames();
-            new JournalRecord(
-                            batch.start() + buffer.position(),
-                            batch.start(),
-                            batch.neededFrom(),
-                            write.log(),
-                            frames.segment(),
-                            Math.toIntExact(frames.position()),
-                            frames.length(),
-                            JournalRecord.checksumOf(frames.bytes().duplicate()))
-                    .write(buffer, id)
+            JournalRecord header = new JournalRecord(
+                    batch.start() + buffer.position(),
+                    batch.start(),
+                    batch.neededFrom(),
+                    write.log(),
+                    frames.segment(),
+                    Math.toIntExact(frames.position()),
+                    frames.length(),
+                    JournalRecord.checksumOf(frames.bytes().duplicate()),
+                    frames.last());
+            header.write(buffer, id)
                     .put(frames.bytes().duplicate())
                     .put(PADDING, 0, Math.floorMod(-frames.length(), PADDING.length));
+            recent.remove(write.log());
+            recent.put(write.log(), header);
         }
+        putSummary(batch);
         writeBuffer(batch.start());
         file.force();
+    }
+
+    /** The summary lies inside a record of padding, whose header shows that no log has lost anything with it. */
+    private void putSummary(Batch batch) {
+        Iterator<JournalRecord> oldest = recent.values().iterator();
+        while (recent.size() > copyCount(batch.writes().size())) {
+            recentFrom = oldest.next().end();
+            oldest.remove();
+        }
+        long offset = batch.start() + buffer.position();
+        int end = (int) (batch.end() - batch.start());
+        int length = end - buffer.position() - JournalRecord.HEADER_BYTES;
+        Arrays.fill(buffer.array(), buffer.position(), end, (byte) 0);
+        new JournalRecord(offset, batch.start(), batch.neededFrom(), 0, 0, 0, length, 0, EntryId.NONE)
+                .write(buffer, id);
+        buffer.position((int) (summaryOffset(offset) - batch.start()));
+        new JournalSummary(recentFrom, List.copyOf(recent.values())).write(buffer, batch, id);
+        buffer.position(end);
     }
 
     synchronized void markSynced(Batch batch) throws IOException {

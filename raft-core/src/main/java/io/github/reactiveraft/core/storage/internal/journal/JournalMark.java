@@ -1,12 +1,15 @@
 package io.github.reactiveraft.core.storage.internal.journal;
 
 import io.github.reactiveraft.api.model.Incarnation;
+import io.github.reactiveraft.api.spi.StorageException;
 import io.github.reactiveraft.core.storage.Disk;
+import io.github.reactiveraft.core.storage.DiskFile;
 import io.github.reactiveraft.core.storage.internal.file.AtomicFile;
 import io.github.reactiveraft.core.storage.internal.file.ChecksummedBlock;
-import io.github.reactiveraft.core.storage.internal.file.StorageErrors;
+import io.github.reactiveraft.core.storage.internal.file.TolerantFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Optional;
 
 /**
  * The file which says that a directory may lack acknowledged entries, and which journal has them. It is durable before
@@ -26,20 +29,35 @@ public record JournalMark(long journalId, int journalBytes, long log) {
         return 31 * start.drawn() + start.start();
     }
 
-    static JournalMark read(Disk disk) throws IOException {
-        ByteBuffer block = AtomicFile.read(disk, NAME, ChecksummedBlock.OVERHEAD + BODY_BYTES);
-        ByteBuffer body = ChecksummedBlock.body(block, MAGIC, disk.locate(NAME), 0);
-        if (body.remaining() < BODY_BYTES) {
-            throw StorageErrors.corrupt(disk.locate(NAME), 0, "it is too short, though its checksum matches");
-        }
-        return new JournalMark(body.getLong(), body.getInt(), body.getLong());
+    /** The same for the start before this one. */
+    static long logBefore(Incarnation start) {
+        return 31 * start.drawn() + start.previous();
     }
 
-    /** Deletes the file durably, if it exists. That works on a full disk too. */
-    public static void delete(Disk disk) throws IOException {
-        if (AtomicFile.deleteIfExists(disk, NAME)) {
+    /** Returns nothing if the file is damaged. */
+    static Optional<JournalMark> read(Disk disk) throws IOException {
+        ByteBuffer block = ByteBuffer.allocate(ChecksummedBlock.OVERHEAD + BODY_BYTES);
+        try (DiskFile file = TolerantFile.open(disk, NAME)) {
+            file.read(0, block);
+            ByteBuffer body = ChecksummedBlock.body(block.flip(), MAGIC, disk.locate(NAME), 0);
+            return body.remaining() < BODY_BYTES
+                    ? Optional.empty()
+                    : Optional.of(new JournalMark(body.getLong(), body.getInt(), body.getLong()));
+        } catch (StorageException refusal) {
+            if (refusal.reason() != StorageException.Reason.CORRUPT) {
+                throw refusal;
+            }
+            return Optional.empty();
+        }
+    }
+
+    /** Deletes the file durably, and returns whether it was found. That works on a full disk too. */
+    public static boolean delete(Disk disk) throws IOException {
+        boolean wasFound = AtomicFile.deleteIfExists(disk, NAME);
+        if (wasFound) {
             disk.forceDirectory("");
         }
+        return wasFound;
     }
 
     public void create(Disk disk) throws IOException {

@@ -1,6 +1,10 @@
 package io.github.reactiveraft.core.storage.internal.journal;
 
+import io.github.reactiveraft.api.model.EntryId;
+import io.github.reactiveraft.core.storage.DiskFile;
+import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
@@ -10,12 +14,21 @@ import org.jspecify.annotations.Nullable;
  * @param offset how many bytes the journal had taken before; the file is a ring, so this grows beyond its length
  * @param syncedUpTo all records before this offset were synced when this one was written
  * @param neededFrom all records before this offset had been synced in their own segments by then
- * @param log see {@link JournalMark#logOf}; 0 in a record that only tells the offsets
+ * @param log see {@link JournalMark#logOf}; 0 in the journal's own records
  * @param segment the number of the segment
  * @param position where the payload belongs in the segment
+ * @param last see {@link EncodedFrames#last}; only a {@link JournalSummary} stores it
  */
 record JournalRecord(
-        long offset, long syncedUpTo, long neededFrom, long log, long segment, int position, int length, int checksum) {
+        long offset,
+        long syncedUpTo,
+        long neededFrom,
+        long log,
+        long segment,
+        int position,
+        int length,
+        int checksum,
+        EntryId last) {
 
     /** Records begin at multiples of this, so a header never lies in two sectors, or at both ends of the file. */
     static final int HEADER_BYTES = 64;
@@ -24,7 +37,7 @@ record JournalRecord(
 
     /** Follows the last sync, so that damage is not taken for a torn write. The next record replaces it. */
     static JournalRecord synced(long offset, long neededFrom) {
-        return new JournalRecord(offset, offset, neededFrom, 0, 0, 0, 0, 0);
+        return new JournalRecord(offset, offset, neededFrom, 0, 0, 0, 0, 0, EntryId.NONE);
     }
 
     /** The size of a record with its header and its padding. */
@@ -53,7 +66,8 @@ record JournalRecord(
                 in.getLong(),
                 in.getInt(),
                 in.getInt(),
-                in.getInt());
+                in.getInt(),
+                EntryId.NONE);
     }
 
     ByteBuffer write(ByteBuffer out, long journalId) {
@@ -61,6 +75,22 @@ record JournalRecord(
         out.putLong(journalId).putLong(offset).putLong(syncedUpTo).putLong(neededFrom);
         out.putLong(log).putLong(segment).putInt(position).putInt(length).putInt(checksum);
         return out.putInt(checksumOf(out.slice(start, CHECKED_BYTES)));
+    }
+
+    /** Whether this is the record of {@link #synced}. */
+    boolean isEndOfJournal() {
+        return log == 0 && length == 0;
+    }
+
+    /** Reads the payload from a ring of this size; null if it does not match its checksum. */
+    @Nullable
+    ByteBuffer payload(DiskFile file, int ringBytes) throws IOException {
+        ByteBuffer payload = ByteBuffer.allocate(length).order(ByteOrder.LITTLE_ENDIAN);
+        file.read(offset % ringBytes + HEADER_BYTES, payload);
+        if (payload.hasRemaining()) {
+            file.read(0, payload);
+        }
+        return checksumOf(payload.flip().duplicate()) == checksum ? payload : null;
     }
 
     long end() {

@@ -1,15 +1,19 @@
 package io.github.reactiveraft.core.storage.internal.journal;
 
+import io.github.reactiveraft.api.model.EntryId;
+import io.github.reactiveraft.api.spi.NodeTime;
 import io.github.reactiveraft.core.storage.internal.file.BackgroundWork;
 import io.github.reactiveraft.core.storage.internal.log.EncodedFrames;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -17,7 +21,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Collects the writes of many logs for one {@link JournalFile}, and knows which part of the ring is still needed. A
- * record is needed until its log has synced its own segment, which is called a checkpoint.
+ * record is needed until its log has synced its own segment, which is called a checkpoint. The last record of a log
+ * stays until its lease ends, so the file names each log that has a mark.
  *
  * <p>No log ever waits for another one. If the ring has no room, or the file fails, a log syncs its own segment
  * instead. For any thread.
@@ -29,12 +34,15 @@ public final class JournalWriter {
     private final JournalFile file;
     private final Executor thread;
     private final Executor loops;
+    private final NodeTime time;
 
     // All guarded by this.
-    private final Set<Lease> leases = new LinkedHashSet<>();
 
-    /** The offset of each log's first needed record, in ascending order. */
-    private final Map<Lease, Long> needed = new LinkedHashMap<>();
+    /** The leases by the offset of their first needed record. */
+    private final NavigableMap<Long, Lease> needed = new TreeMap<>();
+
+    /** The logs that were closed with their mark in place. */
+    private final Set<Long> abandoned = new TreeSet<>();
 
     private List<JournalFile.Write> waiting = new ArrayList<>();
     private long waitingFrom;
@@ -42,7 +50,8 @@ public final class JournalWriter {
     private boolean isWriting;
     private volatile boolean isRetired;
 
-    JournalWriter(JournalFile file, Executor thread, Executor loops) {
+    JournalWriter(JournalFile file, Executor thread, Executor loops, NodeTime time) {
+        this.time = time;
         this.file = file;
         this.thread = thread;
         this.loops = loops;
@@ -54,7 +63,11 @@ public final class JournalWriter {
         private final JournalMark mark;
         private final Runnable checkpoint;
 
+        private long firstNeeded = -1;
+        private long lastRecord;
+        private boolean isCheckpointed = true;
         private boolean isCheckpointRequested;
+        private volatile boolean isListed;
 
         private Lease(JournalMark mark, Runnable checkpoint) {
             this.mark = mark;
@@ -65,50 +78,72 @@ public final class JournalWriter {
             return mark;
         }
 
+        /** Whether the journal durably names this log. Only then may the log write its mark. */
+        public boolean isListed() {
+            return isListed;
+        }
+
+        public boolean isRetired() {
+            return isRetired;
+        }
+
         /** A busy log makes its next write a checkpoint when this is true, and so never has to be asked for one. */
         public boolean isCheckpointDue() {
             synchronized (JournalWriter.this) {
-                return isRetired || end - needed.getOrDefault(this, end) > file.size() / 2;
+                return isRetired || (!isCheckpointed && end - firstNeeded > file.size() / 2);
             }
         }
 
         /**
-         * Never blocks. {@code onEnd} gets true once the frames are durable, or false if the log must sync them itself.
+         * Never blocks. Once the frames are durable, {@code onEnd} gets the nanoseconds that the disk took. It gets
+         * nothing if the log must sync them itself.
          */
-        public void write(EncodedFrames frames, Consumer<Boolean> onEnd) {
+        public void write(EncodedFrames frames, Consumer<OptionalLong> onEnd) {
             if (!offer(this, new JournalFile.Write(mark.log(), frames, onEnd))) {
-                onEnd.accept(false);
+                onEnd.accept(OptionalLong.empty());
             }
         }
 
-        /** The log has synced all that it has written, so its records may be overwritten. */
+        /** The log has synced all that it has written, so all its records but the last may be overwritten. */
         public void onCheckpoint() {
             synchronized (JournalWriter.this) {
-                needed.remove(this);
-                isCheckpointRequested = false;
+                needFrom(lastRecord);
+                isCheckpointed = true;
             }
         }
 
-        /**
-         * Ends the lease. If the mark may still exist, the next start of the log reads this journal, so it is retired.
-         */
+        private void needFrom(long offset) {
+            needed.remove(firstNeeded);
+            needed.put(offset, this);
+            firstNeeded = offset;
+        }
+
+        /** The log cannot delete its mark for now. The other logs get a new journal, and this one stays as it is. */
+        public void retireJournal() {
+            retire();
+        }
+
+        /** Ends the lease. If the mark may still exist, the next start of the log reads this journal. */
         public void end(boolean isMarkDeleted) {
             if (!isMarkDeleted) {
                 retire();
             }
             synchronized (JournalWriter.this) {
-                leases.remove(this);
+                needed.remove(firstNeeded);
+                if (!isMarkDeleted) {
+                    abandoned.add(mark.log());
+                }
             }
         }
     }
 
-    synchronized Optional<Lease> lease(long log, Runnable checkpoint) {
-        if (isRetired) {
-            return Optional.empty();
-        }
+    /** Begins a lease with an empty record, unless there is no room for that. */
+    Optional<Lease> lease(long log, Runnable checkpoint) {
         Lease lease = new Lease(file.markFor(log), checkpoint);
-        leases.add(lease);
-        return Optional.of(lease);
+        EncodedFrames none = new EncodedFrames(0, 0, ByteBuffer.allocate(0), EntryId.NONE);
+        return offer(lease, new JournalFile.Write(log, none, synced -> lease.isListed = synced.isPresent()))
+                ? Optional.of(lease)
+                : Optional.empty();
     }
 
     String name() {
@@ -119,14 +154,20 @@ public final class JournalWriter {
         return isRetired;
     }
 
-    /** Whether no log has a mark of this journal in use, or can still write one. */
-    synchronized boolean isUnused() {
-        return isRetired && leases.isEmpty();
+    /** Whether the file no longer changes. */
+    boolean isClosed() {
+        return file.isClosed();
+    }
+
+    /** The logs whose next start needs this journal; empty while an open log uses it, or can begin to. */
+    synchronized Optional<Set<Long>> abandonedLogs() {
+        return isClosed() && needed.isEmpty() ? Optional.of(new TreeSet<>(abandoned)) : Optional.empty();
     }
 
     private boolean offer(Lease lease, JournalFile.Write write) {
         synchronized (this) {
-            long next = end + JournalRecord.sizeFor(write.frames().length());
+            long recordEnd = end + JournalRecord.sizeFor(write.frames().length());
+            long next = file.batchEnd(recordEnd, waiting.size() + 1);
             int batchBytes = JournalFile.batchBytes(file.size());
             // A power cut may tear the next batch so that none of its headers is left. The replay then goes by this
             // batch, so the next one must not reach what this one calls needed.
@@ -134,9 +175,13 @@ public final class JournalWriter {
             if (isRetired || !hasRoom || next - waitingFrom + JournalRecord.HEADER_BYTES > batchBytes) {
                 return false;
             }
-            needed.putIfAbsent(lease, end);
+            if (lease.isCheckpointed) {
+                lease.needFrom(end);
+            }
+            lease.isCheckpointed = false;
+            lease.lastRecord = end;
             waiting.add(write);
-            end = next;
+            end = recordEnd;
             if (isWriting) {
                 return true;
             }
@@ -148,15 +193,15 @@ public final class JournalWriter {
     }
 
     private long neededFrom() {
-        return needed.isEmpty()
-                ? waitingFrom
-                : Math.min(waitingFrom, needed.values().iterator().next());
+        return needed.isEmpty() ? waitingFrom : Math.min(waitingFrom, needed.firstKey());
     }
 
     private void writeBatch() {
         JournalFile.Batch batch = takeBatch();
+        long begunAt = time.nanos();
         boolean isDurable = attempt(() -> file.sync(batch));
-        loops.execute(() -> batch.writes().forEach(write -> write.onEnd().accept(isDurable)));
+        OptionalLong took = isDurable ? OptionalLong.of(time.nanos() - begunAt) : OptionalLong.empty();
+        loops.execute(() -> batch.writes().forEach(write -> write.onEnd().accept(took)));
         overdue().forEach(lease -> lease.checkpoint.run());
         if (hasMore()) {
             thread.execute(this::writeBatch);
@@ -166,6 +211,7 @@ public final class JournalWriter {
     }
 
     private synchronized JournalFile.Batch takeBatch() {
+        end = file.batchEnd(end, waiting.size());
         JournalFile.Batch batch = new JournalFile.Batch(waitingFrom, end, neededFrom(), waiting);
         waiting = new ArrayList<>();
         waitingFrom = end;
@@ -180,13 +226,10 @@ public final class JournalWriter {
     /** The logs that have stopped writing, and whose records will soon be in the way. */
     private synchronized List<Lease> overdue() {
         List<Lease> overdue = new ArrayList<>();
-        for (Map.Entry<Lease, Long> first : needed.entrySet()) {
-            if (end - first.getValue() <= file.size() / 8 * 5L) {
-                break;
-            }
-            if (!first.getKey().isCheckpointRequested) {
-                first.getKey().isCheckpointRequested = true;
-                overdue.add(first.getKey());
+        for (Lease lease : needed.headMap(end - file.size() / 8 * 5L).values()) {
+            if (!lease.isCheckpointRequested) {
+                lease.isCheckpointRequested = true;
+                overdue.add(lease);
             }
         }
         return overdue;
@@ -212,7 +255,7 @@ public final class JournalWriter {
     void retire() {
         List<Lease> remaining;
         synchronized (this) {
-            remaining = isRetired ? List.of() : List.copyOf(leases);
+            remaining = isRetired ? List.of() : List.copyOf(needed.values());
             isRetired = true;
         }
         try {

@@ -42,6 +42,9 @@ public final class LogAppender {
     private long groupStart;
     private boolean isMarkedSynced;
 
+    /** Whether a journal has made frames of the current group durable, so that they may be acknowledged. */
+    private boolean isJournaled;
+
     /** @param end everything up to there is durable */
     public LogAppender(
             Disk disk,
@@ -122,7 +125,7 @@ public final class LogAppender {
      */
     public @Nullable EncodedFrames appendInMemory(EntryBatch entries, int maxBytes) {
         long needed = FrameSizes.needed(entries.byteCount());
-        if (needed > Math.min(maxBytes, segment.size() - position)) {
+        if (needed > Math.min(maxBytes, segment.size() - position - Frame.OVERHEAD)) {
             return null;
         }
         // If the last frame is a SYNCED one, a power cut may take it, and would leave a hole before these entries.
@@ -132,7 +135,8 @@ public final class LogAppender {
         put(bytes, Frame.ENTRIES, entries.firstIndex(), index.lastTerm(), entries);
         index.append(segment, at, entries);
         unwritten.add(bytes.slice(before, (int) needed));
-        return new EncodedFrames(segment.header().number(), at - before, bytes.flip());
+        isJournaled = true;
+        return new EncodedFrames(segment.header().number(), at - before, bytes.flip(), index.lastEntry());
     }
 
     /** Removes this index and everything after it; durable after {@link #force}. */
@@ -161,6 +165,7 @@ public final class LogAppender {
     private void sync() throws IOException {
         flush();
         segment.file().force();
+        isJournaled = false;
         groupStart = position;
         if (buffer.limit() > BUFFER_BYTES) {
             releaseBuffer();
@@ -197,6 +202,9 @@ public final class LogAppender {
         long needed = FrameSizes.needed(payloadBytes);
         if (segment.size() - position < needed) {
             roll(needed);
+        } else if (isJournaled && segment.size() - position < needed + Frame.OVERHEAD) {
+            // No SYNCED frame fits behind this one, so only a new group can show that the earlier ones are not torn.
+            sync();
         }
         if (buffer.remaining() < needed) {
             flush();

@@ -7,6 +7,7 @@ import io.github.reactiveraft.core.storage.DiskFile;
 import io.github.reactiveraft.core.storage.internal.file.AtomicFile;
 import io.github.reactiveraft.core.storage.internal.file.FileOwner;
 import io.github.reactiveraft.core.storage.internal.file.StorageErrors;
+import io.github.reactiveraft.core.storage.internal.file.TolerantFile;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -27,13 +28,13 @@ public final class Segment implements Closeable {
     private final SegmentHeader header;
     private final String name;
     private final String path;
-    private final DiskFile file;
+    private final TolerantFile file;
     private final int dataStart;
     private final int magic;
     private final byte[] salt;
     private final @Nullable SegmentDamage damage;
 
-    private Segment(SegmentHeader header, String name, String path, DiskFile file, @Nullable SegmentDamage damage) {
+    private Segment(SegmentHeader header, String name, String path, TolerantFile file, @Nullable SegmentDamage damage) {
         this.header = header;
         this.name = name;
         this.path = path;
@@ -69,7 +70,7 @@ public final class Segment implements Closeable {
     /** Wraps a file that was just created and is open. */
     public static Segment created(Disk disk, SegmentHeader header, DiskFile file) {
         String name = name(header);
-        return new Segment(header, name, disk.locate(name), file, null);
+        return new Segment(header, name, disk.locate(name), new TolerantFile(file, disk.locate(name)), null);
     }
 
     /**
@@ -80,11 +81,12 @@ public final class Segment implements Closeable {
      */
     public static Segment open(Disk disk, String name, FileOwner owner) throws IOException {
         String path = disk.locate(name);
-        ByteBuffer start = AtomicFile.read(disk, name, SegmentHeader.MAX_BYTES);
-        DiskFile file = disk.open(name, false);
+        TolerantFile file = TolerantFile.open(disk, name);
         boolean opened = false;
         try {
-            Segment segment = validate(name, start, path, file, owner);
+            ByteBuffer start = ByteBuffer.allocate(SegmentHeader.MAX_BYTES);
+            file.read(0, start);
+            Segment segment = validate(name, start.flip(), path, file, owner);
             opened = true;
             return segment;
         } finally {
@@ -100,7 +102,7 @@ public final class Segment implements Closeable {
                 .owner();
     }
 
-    private static Segment validate(String name, ByteBuffer start, String path, DiskFile file, FileOwner owner)
+    private static Segment validate(String name, ByteBuffer start, String path, TolerantFile file, FileOwner owner)
             throws IOException {
         long size = file.size();
         SegmentHeader header;
@@ -194,7 +196,7 @@ public final class Segment implements Closeable {
         return path;
     }
 
-    public DiskFile file() {
+    public TolerantFile file() {
         return file;
     }
 

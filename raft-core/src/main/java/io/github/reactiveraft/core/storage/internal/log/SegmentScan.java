@@ -5,6 +5,7 @@ import io.github.reactiveraft.api.model.MalformedEntriesException;
 import io.github.reactiveraft.api.spi.StorageException;
 import io.github.reactiveraft.core.storage.internal.file.StorageErrors;
 import java.io.IOException;
+import java.util.OptionalLong;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +31,11 @@ public final class SegmentScan {
      */
     public record End(long position, long groupStart, boolean isMarkedSynced) {
 
+        /** The end of a segment that is to take no more frames. */
+        public static End ofFull(Segment segment) {
+            return new End(segment.size(), segment.size(), false);
+        }
+
         /**
          * Whether a frame belongs to this log. A frame right behind the end must belong to the same group or begin a
          * new one. Remains of a torn write do neither, even if they look like a valid frame.
@@ -51,10 +57,22 @@ public final class SegmentScan {
     /**
      * The end of the written bytes, searched from a position where no valid frame starts; that position itself if the
      * log ends there properly. Behind a proper end there are zeros; in a reused file only some, and then frames with
-     * another magic.
+     * another magic. Bytes that cannot be read there may have been written.
      */
     public long endOfWritten(long from) throws IOException {
-        return buffer.segment().header().isReused() ? endOfOwnFrames(from) : buffer.endOfNonZeros(from);
+        Segment segment = buffer.segment();
+        long end = segment.header().isReused() ? endOfOwnFrames(from) : buffer.endOfNonZeros(from);
+        return Math.max(end, firstUnreadable(from, end).orElse(-1) + 1);
+    }
+
+    /** Looks at these bytes, at the rest of a frame that begins with them, and at the zeros that must follow. */
+    private OptionalLong firstUnreadable(long from, long before) throws IOException {
+        Segment segment = buffer.segment();
+        Frame header = headerAt(from);
+        long end = Math.max(before, header == null ? from : header.end());
+        return segment.file()
+                .firstUnreadable(
+                        from, Math.max(end + Frame.OVERHEAD, segment.header().blankEnd(from)));
     }
 
     private long endOfOwnFrames(long from) throws IOException {
@@ -172,6 +190,13 @@ public final class SegmentScan {
     @Nullable
     public StorageException provenDamage(long position, long end, boolean last) throws IOException {
         Segment segment = buffer.segment();
+        OptionalLong unreadable = firstUnreadable(position, end);
+        if (unreadable.isPresent()) {
+            return StorageErrors.corrupt(
+                    segment.path(),
+                    position,
+                    "no valid frame, and the disk cannot read byte " + unreadable.getAsLong());
+        }
         if (!last) {
             return StorageErrors.corrupt(segment.path(), position, "no valid frame, though another file follows");
         }

@@ -71,7 +71,8 @@ final class SpareSegments implements Closeable {
      */
     void retire(Segment gone) {
         background.run(() -> {
-            if (gone.size() != segmentBytes || gone.damage() != null || retired.size() == MAX_RETIRED) {
+            boolean isDamaged = gone.damage() != null || gone.file().hasBadSectors();
+            if (gone.size() != segmentBytes || isDamaged || retired.size() == MAX_RETIRED) {
                 disk.delete(gone.name());
                 return;
             }

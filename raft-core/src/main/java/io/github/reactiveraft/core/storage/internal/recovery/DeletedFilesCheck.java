@@ -36,13 +36,22 @@ final class DeletedFilesCheck {
         lockKey = lockKey();
     }
 
+    /** False if the directory was moved away, or replaced by a copy. */
+    boolean isInPlace() throws IOException {
+        try {
+            return Objects.equals(lockKey, lockKey());
+        } catch (NoSuchFileException gone) {
+            return false;
+        }
+    }
+
     /** Throws if the next start would not find this log. */
     void requireFiles(OpenLog open) {
         try {
             for (String name : open.neededFiles()) {
                 Files.readAttributes(Path.of(disk.locate(name)), BasicFileAttributes.class);
             }
-            if (!Objects.equals(lockKey, lockKey())) {
+            if (!isInPlace()) {
                 throw new NoSuchFileException(disk.locate(FileLogStorage.LOCK));
             }
         } catch (NoSuchFileException gone) {

@@ -9,6 +9,7 @@ import io.github.reactiveraft.api.model.StrandedRun;
 import io.github.reactiveraft.api.spi.ClusterIdentityStorage;
 import io.github.reactiveraft.api.spi.LogStorage;
 import io.github.reactiveraft.api.spi.LogWrite;
+import io.github.reactiveraft.api.spi.NodeTime;
 import io.github.reactiveraft.api.spi.SnapshotReader;
 import io.github.reactiveraft.api.spi.SnapshotReceiver;
 import io.github.reactiveraft.api.spi.SnapshotStorage;
@@ -30,7 +31,6 @@ import io.github.reactiveraft.core.storage.internal.file.IdentityFile;
 import io.github.reactiveraft.core.storage.internal.file.MissingTailFile;
 import io.github.reactiveraft.core.storage.internal.file.StorageErrors;
 import io.github.reactiveraft.core.storage.internal.journal.JournalAccess;
-import io.github.reactiveraft.core.storage.internal.journal.JournalMark;
 import io.github.reactiveraft.core.storage.internal.journal.JournalReader;
 import io.github.reactiveraft.core.storage.internal.log.SegmentSizes;
 import java.io.Closeable;
@@ -40,8 +40,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -134,11 +136,7 @@ public final class FileLogStorage implements LogStorage, WatchedDirectory, Journ
         JournalAccess given = access;
         if (given != null) {
             journal = new JournalUse(
-                    disk,
-                    recovering,
-                    JournalMark.logOf(found.state().incarnation()),
-                    given,
-                    () -> given.io().execute(this::checkpoint));
+                    disk, recovering, deletedFiles, given, () -> given.io().execute(this::checkpoint));
         }
         return era.begin(recovering);
     }
@@ -158,17 +156,18 @@ public final class FileLogStorage implements LogStorage, WatchedDirectory, Journ
     }
 
     @Override
-    public Optional<Mono<Void>> tryWrite(List<LogWrite> writes) {
+    public Optional<Mono<Void>> tryWrite(List<LogWrite> writes, LongConsumer onSync) {
         JournalAccess given = access;
         if (given == null || !given.isWanted().getAsBoolean()) {
             return Optional.empty();
         }
         Sinks.Empty<Void> durable = Sinks.unsafe().empty();
-        Consumer<Boolean> onEnd = isDurable -> {
-            if (isDurable) {
+        Consumer<OptionalLong> onEnd = took -> {
+            if (took.isPresent()) {
+                onSync.accept(took.getAsLong());
                 durable.tryEmitEmpty();
             } else {
-                given.io().execute(() -> syncInstead(durable));
+                given.io().execute(() -> syncInstead(durable, given.journal().time(), onSync));
             }
         };
         AtomicBoolean isTaken = new AtomicBoolean();
@@ -182,8 +181,11 @@ public final class FileLogStorage implements LogStorage, WatchedDirectory, Journ
         return hasRun && isTaken.get() ? Optional.of(durable.asMono()) : Optional.empty();
     }
 
-    private void syncInstead(Sinks.Empty<Void> durable) {
+    private void syncInstead(Sinks.Empty<Void> durable, NodeTime time, LongConsumer onSync) {
         try {
+            long begunAt = time.nanos();
+            write(List.of());
+            onSync.accept(time.nanos() - begunAt);
             prepareAhead();
             durable.tryEmitEmpty();
         } catch (RuntimeException | Error failure) {
@@ -206,7 +208,7 @@ public final class FileLogStorage implements LogStorage, WatchedDirectory, Journ
             } catch (StorageException failure) {
                 LOG.error("{} cannot be synced, so its replica stops when it is next used", directory(), failure);
                 checkpointFailure = failure;
-                use.close();
+                use.onFailure();
             }
         }
     }
@@ -218,6 +220,10 @@ public final class FileLogStorage implements LogStorage, WatchedDirectory, Journ
         } catch (DiskFullException e) {
             failed = false;
             throw StorageErrors.full(directory(), e);
+        } catch (IOException e) {
+            // The open segment is still sound, and may be in a directory that somebody has moved away from its journal.
+            quietly(open::seal);
+            throw e;
         }
     }
 

@@ -3,6 +3,7 @@ package io.github.reactiveraft.core.storage.internal.recovery;
 import io.github.reactiveraft.api.spi.LogWrite;
 import io.github.reactiveraft.core.storage.Disk;
 import io.github.reactiveraft.core.storage.DiskFullException;
+import io.github.reactiveraft.core.storage.internal.file.HardStateFile;
 import io.github.reactiveraft.core.storage.internal.file.IdentityFile;
 import io.github.reactiveraft.core.storage.internal.journal.JournalAccess;
 import io.github.reactiveraft.core.storage.internal.journal.JournalMark;
@@ -10,6 +11,7 @@ import io.github.reactiveraft.core.storage.internal.journal.JournalWriter;
 import io.github.reactiveraft.core.storage.internal.log.EncodedFrames;
 import java.io.IOException;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -24,16 +26,18 @@ final class JournalUse {
 
     private final Disk disk;
     private final OpenLog log;
-    private final long number;
+    private final DeletedFilesCheck deletedFiles;
+
     private final JournalAccess access;
     private final Runnable checkpoint;
 
     private JournalWriter.@Nullable Lease lease;
+    private boolean isMarked;
     private int missedCount;
 
     /** @param checkpoint makes the log sync its segment soon, and then call {@link #leave} */
-    JournalUse(Disk disk, OpenLog log, long number, JournalAccess access, Runnable checkpoint) {
-        this.number = number;
+    JournalUse(Disk disk, OpenLog log, DeletedFilesCheck deletedFiles, JournalAccess access, Runnable checkpoint) {
+        this.deletedFiles = deletedFiles;
         this.disk = disk;
         this.log = log;
         this.access = access;
@@ -41,9 +45,9 @@ final class JournalUse {
     }
 
     /** Returns false if the writes need an ordinary sync. Otherwise see {@link JournalWriter.Lease#write}. */
-    boolean tryWrite(List<LogWrite> writes, Consumer<Boolean> onEnd) {
+    boolean tryWrite(List<LogWrite> writes, Consumer<OptionalLong> onEnd) {
         JournalWriter.Lease held = lease;
-        if (held == null) {
+        if (held == null || !isMarked) {
             missedCount = Math.min(missedCount + 1, WRITES_BEFORE_JOINING);
             return false;
         }
@@ -56,50 +60,81 @@ final class JournalUse {
 
     /** The segments have everything now, so this is the moment to join. */
     void onSynced() throws IOException {
-        if (lease != null) {
-            lease.onCheckpoint();
-
-        } else if (missedCount == WRITES_BEFORE_JOINING) {
-            join();
+        JournalWriter.Lease held = lease;
+        if (held == null) {
+            if (missedCount == WRITES_BEFORE_JOINING) {
+                lease = access.journal()
+                        .lease(JournalMark.logOf(log.incarnation()), checkpoint)
+                        .orElse(null);
+            }
+        } else if (held.isRetired()) {
+            leave();
+        } else if (isMarked) {
+            held.onCheckpoint();
+        } else if (held.isListed()) {
+            mark(held);
         }
     }
 
-    private void join() throws IOException {
-        JournalWriter.Lease granted = access.journal().lease(number, checkpoint).orElse(null);
-        if (granted != null) {
-            lease = granted;
-            try {
-                log.identityFile().replace(log.identityFile().file().atLeast(IdentityFile.JOURNAL));
-                granted.mark().create(disk);
-            } catch (DiskFullException noRoom) {
-                leave();
-            }
+    private void mark(JournalWriter.Lease held) throws IOException {
+        try {
+            log.identityFile().replace(log.identityFile().file().atLeast(IdentityFile.JOURNAL));
+            isMarked = true;
+            held.mark().create(disk);
+        } catch (DiskFullException noRoom) {
+            JournalMark.delete(disk);
+            isMarked = false;
+            leave();
         }
     }
 
     /** Notices that somebody has deleted the mark or the journal, and then makes the log independent of them. */
     void checkFiles() {
-        if (lease != null) {
+        if (isMarked) {
             access.journal().retireIfDeleted(disk);
         }
     }
 
-    /** Call only when the segments have everything. */
+    /** Makes the log independent of the journal, unless its directory was moved and has taken the mark along. */
     void leave() throws IOException {
         missedCount = 0;
         JournalWriter.Lease held = lease;
-        if (held != null) {
-            JournalMark.delete(disk);
-            held.onCheckpoint();
-            held.end(true);
-            lease = null;
+        if (held == null) {
+            return;
+        }
+        if (isMarked && !tryDeleteMark()) {
+            held.retireJournal();
+            return;
+        }
+        isMarked = false;
+        held.end(true);
+        lease = null;
+    }
+
+    private boolean tryDeleteMark() throws IOException {
+        log.seal();
+        if (!deletedFiles.isInPlace()) {
+            return false;
+        }
+        if (JournalMark.delete(disk)) {
+            return true;
+        }
+        // Either somebody has deleted the mark, or the directory is not where it was.
+        List<String> names = disk.list("");
+        return names.contains(HardStateFile.NAME) && !names.contains(JournalMark.NAME);
+    }
+
+    /** The log has failed, and will make no further checkpoint. */
+    void onFailure() {
+        if (lease != null) {
+            lease.retireJournal();
         }
     }
 
     /** If the log could not leave, the journal keeps its records for its next start. */
     void close() {
         if (lease != null) {
-            lease.end(false);
+            lease.end(!isMarked);
             lease = null;
         }
     }

@@ -5,6 +5,7 @@ import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.api.spi.StorageException;
 import io.github.reactiveraft.core.storage.Disk;
 import io.github.reactiveraft.core.storage.internal.file.AtomicFile;
+import io.github.reactiveraft.core.storage.internal.file.ForcedRecoveryFile;
 import io.github.reactiveraft.core.storage.internal.file.MissingTailFile;
 import io.github.reactiveraft.core.storage.internal.journal.JournalMark;
 import io.github.reactiveraft.core.storage.internal.journal.JournalReplay;
@@ -71,7 +72,7 @@ final class LogRecovery {
         if (isSuspect) {
             scan.suspect();
         }
-        scan.read(files.segments().subList(leftOverCount, files.segments().size()));
+        scan.read(files.segments().subList(leftOverCount, files.segments().size()), replay.synced());
         SegmentScan.End end = scan.end();
         findLastKnown(scan);
         // Comes first, because later steps may need the space.
@@ -81,11 +82,11 @@ final class LogRecovery {
             report.tornJournal(disk.locate(""));
         }
         makeDurable(end);
-        if (files.names().contains(JournalMark.NAME)) {
-            JournalMark.delete(disk);
-        }
-        if (isSuspect && isDamagedAtItsEnd(end)) {
+        if ((isSuspect && isDamagedAtItsEnd(end)) || (scan.restsOnJournal() && index.contains(snapshot))) {
             end = continueInNewSegment(segmentBytes);
+        } else if (files.lastSegment().file().hasBadSectors()) {
+            report.badSectors(files.lastSegment());
+            end = SegmentScan.End.ofFull(files.lastSegment());
         }
         files.snapshots().putAside(disk);
         if (!index.contains(snapshot)) {
@@ -121,11 +122,11 @@ final class LogRecovery {
         long term = files.state().state().term();
         List<EntryId> candidates = new ArrayList<>();
         candidates.add(MissingTailFile.read(disk, files.names(), term));
-        candidates.add(scan.log().lastKnown(term));
-        replay.loss(disk, scan.framesEnd()).ifPresent(why -> {
-            report.damaged(disk.locate(""), why);
-            candidates.add(MissingTailFile.endOfTerm(term));
-        });
+        if (isLossAccepted(scan, term)) {
+            report.givenUp(disk.locate(""), index.lastEntry());
+        } else {
+            candidates.add(scan.log().lastKnown(term));
+        }
         for (Map.Entry<EntryId, StorageException> each :
                 files.snapshots().damagedAfterNewest().entrySet()) {
             if (!files.snapshots().isDispensable(each.getKey(), index)) {
@@ -143,12 +144,27 @@ final class LogRecovery {
         }
     }
 
+    /**
+     * By deleting the mark, an operator gives up what a damaged journal has lost. That counts only for the last replica
+     * of a group: any other one can get its entries back, and must not vote without them.
+     */
+    private boolean isLossAccepted(LogScan scan, long term) throws IOException {
+        return scan.lacksOnlyJournalRecords()
+                && !files.names().contains(JournalMark.NAME)
+                && (isAlone(scan.log())
+                        || ForcedRecoveryFile.isDue(disk, files.identity().owner(), term));
+    }
+
     private void requireOthers(LogScanResult log) {
         StorageException damage = report.firstDamage();
-        Membership before = files.snapshots().membership(files.identity().initialMembers());
-        if (damage != null && log.isAlone(files.identity().owner().node(), before)) {
+        if (damage != null && isAlone(log)) {
             throw damage;
         }
+    }
+
+    private boolean isAlone(LogScanResult log) {
+        Membership before = files.snapshots().membership(files.identity().initialMembers());
+        return log.isAlone(files.identity().owner().node(), before);
     }
 
     /**
@@ -165,6 +181,9 @@ final class LogRecovery {
         for (long position = end.groupStart(); position < upTo; ) {
             int length = (int) Math.min(SCAN_BYTES, upTo - position);
             int at = buffer.at(position, length);
+            if (last.file().firstUnreadable(position, position + length).isPresent()) {
+                throw new IOException(last.path() + " has become unreadable during the start");
+            }
             last.file().write(position, ByteBuffer.wrap(buffer.bytes(), at, length));
             position += length;
         }
@@ -182,7 +201,7 @@ final class LogRecovery {
 
     /**
      * Continues in a new segment. The last one ends in damage that would look like a torn write, if there were no
-     * damaged snapshot. That snapshot is about to be put aside; from then on, the following segment proves the damage.
+     * damaged snapshot or no journal. That file is about to go; from then on, the following segment proves the damage.
      */
     private SegmentScan.End continueInNewSegment(int segmentBytes) throws IOException {
         SegmentHeader before = files.lastSegment().header();

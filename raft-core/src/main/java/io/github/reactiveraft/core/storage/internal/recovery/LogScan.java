@@ -5,6 +5,7 @@ import io.github.reactiveraft.api.model.EntryId;
 import io.github.reactiveraft.api.spi.StorageException;
 import io.github.reactiveraft.api.spi.StorageException.Reason;
 import io.github.reactiveraft.core.storage.internal.file.StorageErrors;
+import io.github.reactiveraft.core.storage.internal.journal.SyncedEnd;
 import io.github.reactiveraft.core.storage.internal.log.Frame;
 import io.github.reactiveraft.core.storage.internal.log.LogIndex;
 import io.github.reactiveraft.core.storage.internal.log.Segment;
@@ -30,7 +31,9 @@ public final class LogScan {
     private boolean isDamaged;
     private boolean isLossUnknown;
     private SegmentScan.End end;
-    private long framesEnd;
+    private SyncedEnd synced = SyncedEnd.NONE;
+    private boolean restsOnJournal;
+    private boolean hasOwnLoss;
 
     /** Receives everything unusual. */
     public interface Report {
@@ -75,9 +78,14 @@ public final class LogScan {
         return end;
     }
 
-    /** The position after the last valid frame of the last segment. */
-    public long framesEnd() {
-        return framesEnd;
+    /** Whether the last segment has damage that would pass for its end, or for a torn write, without the journal. */
+    boolean restsOnJournal() {
+        return restsOnJournal;
+    }
+
+    /** Whether the log lacks entries, and would lack none if its journal were intact. */
+    public boolean lacksOnlyJournalRecords() {
+        return restsOnJournal && !hasOwnLoss && synced.hole() != null;
     }
 
     /** Call if other files on the disk are damaged: then an apparent torn write may be damage, too. */
@@ -85,7 +93,9 @@ public final class LogScan {
         isDamaged = true;
     }
 
-    public void read(List<Segment> segments) throws IOException {
+    /** @param journaled what a journal proves about the last segment */
+    public void read(List<Segment> segments, SyncedEnd journaled) throws IOException {
+        synced = journaled;
         SegmentSequence before = SegmentSequence.of(segments.get(0).header());
         start(segments.get(0), before.missing(segments.get(0).path(), snapshot));
         read(segments.get(0), segments.size() == 1);
@@ -133,12 +143,16 @@ public final class LogScan {
     }
 
     private void finish(Segment segment) {
-        framesEnd = end.position();
+        StorageException beyond = synced.beyond();
+        if (beyond != null) {
+            disconnect(segment, end.position(), 0, beyond);
+            restsOnJournal = true;
+        }
         if (isLossUnknown) {
             report.lost(log.isConnected() ? 0 : log.expectedIndex(), 0);
         }
         if (!log.isConnected() || segment.damage() != null) {
-            end = new SegmentScan.End(segment.size(), segment.size(), false);
+            end = SegmentScan.End.ofFull(segment);
         }
     }
 
@@ -163,7 +177,14 @@ public final class LogScan {
         long position = segment.dataStart();
         end = new SegmentScan.End(position, position, false);
         long garbageEnd = -1;
+        long syncedEnd = last ? Math.min(synced.position(), segment.size()) : 0;
         while (true) {
+            if (last
+                    && position == synced.position()
+                    && log.lastEntry() == null
+                    && !synced.last().equals(EntryId.NONE)) {
+                endedWith(synced.last());
+            }
             Frame frame = frames.frameAt(position);
             if (frame != null && end.isFollowedBy(frame)) {
                 take(segment, frame);
@@ -173,6 +194,12 @@ public final class LogScan {
                 continue;
             }
             garbageEnd = garbageEnd < 0 ? frames.endOfWritten(position) : garbageEnd;
+            if (position < syncedEnd) {
+                position = skip(segment, position, syncedEnd, whyNotSynced(segment, position, garbageEnd));
+                // What follows the hole is judged by itself.
+                garbageEnd = position < syncedEnd ? garbageEnd : -1;
+                continue;
+            }
             if (garbageEnd <= position) {
                 return position;
             }
@@ -188,6 +215,21 @@ public final class LogScan {
             }
             position = skip(segment, position, garbageEnd, why);
         }
+    }
+
+    /** Names the damaged file, if a frame is invalid that the journal proves to have been durable. */
+    private StorageException whyNotSynced(Segment segment, long position, long garbageEnd) throws IOException {
+        StorageException own = frames.provenDamage(position, garbageEnd, true);
+        hasOwnLoss |= own != null || (!restsOnJournal && !log.isConnected());
+        if (own != null) {
+            return own;
+        }
+        restsOnJournal = true;
+        StorageException hole = synced.hole();
+        return hole != null
+                ? hole
+                : StorageErrors.corrupt(
+                        segment.path(), position, "no valid frame, though the host's journal says that one was synced");
     }
 
     /** Skips a damaged place, up to the next frame or the end of the written bytes. */

@@ -3,6 +3,7 @@ package io.github.reactiveraft.core.storage.internal.recovery;
 import io.github.reactiveraft.api.model.EntryBatch;
 import io.github.reactiveraft.api.model.EntryId;
 import io.github.reactiveraft.api.model.HardState;
+import io.github.reactiveraft.api.model.Incarnation;
 import io.github.reactiveraft.api.model.Recovered;
 import io.github.reactiveraft.api.model.SnapshotAdoption;
 import io.github.reactiveraft.api.model.SnapshotMeta;
@@ -14,6 +15,7 @@ import io.github.reactiveraft.core.storage.DiskFullException;
 import io.github.reactiveraft.core.storage.internal.file.BackgroundWork;
 import io.github.reactiveraft.core.storage.internal.file.HardStateFile;
 import io.github.reactiveraft.core.storage.internal.file.IdentityFile;
+import io.github.reactiveraft.core.storage.internal.journal.JournalMark;
 import io.github.reactiveraft.core.storage.internal.journal.JournalReplay;
 import io.github.reactiveraft.core.storage.internal.log.AppendChecks;
 import io.github.reactiveraft.core.storage.internal.log.EncodedFrames;
@@ -58,6 +60,12 @@ final class OpenLog {
         this.stranded = recovery.stranded();
         this.appender = new LogAppender(disk, background, index, files.segments(), end, sizes);
         appender.markSynced();
+        if (!replay.frames().isEmpty()) {
+            seal();
+        }
+        if (files.names().contains(JournalMark.NAME)) {
+            JournalMark.delete(disk);
+        }
         this.reader = new LogReader(files.lastSegment(), entryBytes);
         this.snapshots = new SnapshotFiles(
                 disk, background, files.identity().owner(), files.snapshots().sound(), appender::freeRetired);
@@ -69,6 +77,10 @@ final class OpenLog {
             identityFile.replace(files.identity().withInitialMembers(identity.founders()));
         }
         files.state().begin(identity.newIncarnation());
+    }
+
+    Incarnation incarnation() {
+        return files.state().incarnation();
     }
 
     OpenIdentityFile identityFile() {
@@ -149,6 +161,14 @@ final class OpenLog {
         appender.markSynced();
         appender.prepareAhead();
         background.check();
+    }
+
+    /**
+     * Makes all frames durable, and the proof of that too. Without a journal, nothing else shows that damage among the
+     * many frames of one checkpoint is not a torn write.
+     */
+    void seal() throws IOException {
+        appender.finish();
     }
 
     void releaseBuffers() {

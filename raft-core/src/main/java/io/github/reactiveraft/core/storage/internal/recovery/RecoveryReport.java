@@ -4,6 +4,7 @@ import io.github.reactiveraft.api.model.EntryId;
 import io.github.reactiveraft.api.spi.StorageException;
 import io.github.reactiveraft.core.storage.internal.file.AtomicFile;
 import io.github.reactiveraft.core.storage.internal.file.StorageErrors;
+import io.github.reactiveraft.core.storage.internal.journal.JournalMark;
 import io.github.reactiveraft.core.storage.internal.journal.JournalReplay;
 import io.github.reactiveraft.core.storage.internal.log.Segment;
 import java.io.IOException;
@@ -81,6 +82,19 @@ final class RecoveryReport implements LogScan.Report {
                     tail.from,
                     tail.lastIndex);
         }
+    }
+
+    void givenUp(String directory, EntryId last) {
+        LOG.warn(
+                "{} goes on from entry {} without the acknowledged entries after it, because its file {} was deleted",
+                directory,
+                last,
+                JournalMark.NAME);
+    }
+
+    void badSectors(Segment segment) {
+        LOG.warn(
+                "The disk cannot read all of {}, so the log continues in a new file: check the device", segment.path());
     }
 
     void tornJournal(String directory) {

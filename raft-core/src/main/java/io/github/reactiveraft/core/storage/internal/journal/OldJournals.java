@@ -1,0 +1,107 @@
+package io.github.reactiveraft.core.storage.internal.journal;
+
+import io.github.reactiveraft.core.storage.Disk;
+import io.github.reactiveraft.core.storage.internal.file.AtomicFile;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Deletes the journals that are no longer written, as far as {@link JournalEvidence} allows that. For any thread. */
+final class OldJournals {
+
+    private static final Logger LOG = LoggerFactory.getLogger(OldJournals.class);
+
+    private final JournalDirectories storage;
+    private final Disk disk;
+    private final JournalReader reader;
+
+    /** Remembered, because a journal may be kept for long. Guarded by this. */
+    private final Map<String, JournalEvidence.Logs> logs = new TreeMap<>();
+
+    private volatile List<String> kept = List.of();
+    private volatile boolean mayExist = true;
+    private boolean isClosed;
+
+    OldJournals(JournalDirectories storage, Disk disk, JournalReader reader) {
+        this.storage = storage;
+        this.disk = disk;
+        this.reader = reader;
+    }
+
+    /** Takes over a journal of this process, which only these logs still need. */
+    synchronized void add(String name, Set<Long> abandoned) {
+        logs.put(name, new JournalEvidence.Logs(abandoned, true));
+    }
+
+    boolean mayExist() {
+        return mayExist;
+    }
+
+    /** The paths of the journals that a directory may need which cannot be seen. */
+    List<String> kept() {
+        return kept;
+    }
+
+    /**
+     * Blocks.
+     *
+     * @param isInUse whether an open log may still use the journal of this name
+     */
+    synchronized void deleteUnneeded(Predicate<String> isInUse, boolean doAllServe) {
+        if (isClosed) {
+            return;
+        }
+        try {
+            List<String> names = new ArrayList<>(reader.closedFiles());
+            names.removeIf(isInUse);
+            logs.keySet().retainAll(names);
+            mayExist = !names.isEmpty();
+            JournalEvidence evidence =
+                    new JournalEvidence(names.isEmpty() ? List.of() : storage.replicaDirectories(), doAllServe);
+            List<String> unknown = new ArrayList<>();
+            for (String name : names) {
+                JournalEvidence.Verdict verdict = name.endsWith(AtomicFile.TEMPORARY)
+                        ? JournalEvidence.Verdict.UNNEEDED
+                        : evidence.judge(name, logsOf(name));
+                if (verdict == JournalEvidence.Verdict.UNNEEDED) {
+                    disk.delete(name);
+                } else if (verdict == JournalEvidence.Verdict.UNKNOWN) {
+                    unknown.add(disk.locate(name));
+                }
+            }
+            kept = List.copyOf(unknown);
+        } catch (IOException failure) {
+            mayExist = true;
+            LOG.info("Old journals stay in {} for now: {}", disk.locate(""), failure.toString());
+        }
+        reader.forgetScans();
+    }
+
+    private JournalEvidence.Logs logsOf(String name) {
+        JournalEvidence.Logs known = logs.get(name);
+        if (known != null) {
+            return known;
+        }
+        try {
+            JournalScan scan = reader.scan(name);
+
+            known = new JournalEvidence.Logs(scan.logs(), scan.namesAllLogs(storage.journalBytes()));
+            logs.put(name, known);
+            return known;
+        } catch (IOException unreadable) {
+            LOG.debug("Cannot tell which logs {} serves", disk.locate(name), unreadable);
+            return new JournalEvidence.Logs(Set.of(), false);
+        }
+    }
+
+    /** Another process may use the directory from now on. */
+    synchronized void close() {
+        isClosed = true;
+    }
+}
