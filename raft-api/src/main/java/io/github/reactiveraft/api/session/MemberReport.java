@@ -26,7 +26,9 @@ import reactor.core.publisher.Mono;
 public record MemberReport(
         NodeId node, String release, int maxLevel, long freeBytes, long totalBytes, List<Replica> replicas) {
 
-    public static final String RELEASE = "0.5";
+    public static final String RELEASE = "0.6";
+
+    /** The last release that lacks the latest feature level. */
     public static final String PREVIOUS_RELEASE = "0.4";
 
     /** The highest feature level of this release. */

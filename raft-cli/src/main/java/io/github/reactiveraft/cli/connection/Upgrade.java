@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param releases the members that run each
  * @param featureLevel the highest whose features any group uses; -1 if no member tells it
  * @param heldBackBy one sentence for each reason why a switch has to wait
- * @param canRollBack to the release before this one; null if a replica that may have switched has not told
+ * @param canRollBack to the last release that lacks the latest level; null if a replica that may have switched has not
+ *     told
  */
 public record Upgrade(
         SortedMap<String, List<String>> releases,
@@ -83,10 +84,8 @@ public record Upgrade(
         lines.add(
                 canRollBack == null
                         ? "It is not known whether a rollback is possible: start the members that do not answer"
-                        : canRollBack
-                                ? "A rollback to " + MemberReport.PREVIOUS_RELEASE + " is still possible"
-                                : "A rollback to the release before " + MemberReport.RELEASE
-                                        + " is no longer possible");
+                        : "A rollback to " + MemberReport.PREVIOUS_RELEASE
+                                + (canRollBack ? " is still possible" : " is no longer possible"));
         return lines;
     }
 }

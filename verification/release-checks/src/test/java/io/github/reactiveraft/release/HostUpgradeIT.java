@@ -11,6 +11,7 @@ import io.github.reactiveraft.api.host.HostClient;
 import io.github.reactiveraft.tables.ServiceMessage;
 import io.github.reactiveraft.transport.rsocket.RSocketRaftClient;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -76,7 +78,30 @@ class HostUpgradeIT {
     }
 
     @Test
-    void hostsOfTheLastReleaseAreUpgradedAndRolledBack(@TempDir Path directory) throws IOException {
+    void lastReleaseAndThisOneReplayTheJournalsOfEachOther(@TempDir Path directory) throws IOException {
+        start(Release.V0_5, directory);
+
+        for (String next : List.of(PRESENT, released)) {
+            Flux.fromIterable(groups)
+                    .flatMap(group -> group.payment().repeat(200))
+                    .blockLast(SOON);
+            IntStream.range(0, COUNT).forEach(host -> hosts.process(host).close());
+            try (Stream<Path> files = Files.walk(directory)) {
+                assertThat(files).anyMatch(file -> file.endsWith("needs-journal"));
+            }
+            hosts.startAll(next, HOSTING);
+            IntStream.range(0, COUNT).forEach(hosts::awaitReady);
+            groups.forEach(BankClients::pay);
+        }
+        CompletableFuture<Void> load = startLoad();
+        hosts.roll(PRESENT, HOSTING);
+        replace(1, released, HOSTING);
+
+        finish(load);
+    }
+
+    @Test
+    void hostsOfRelease04AreUpgradedAndRolledBack(@TempDir Path directory) throws IOException {
         start(Release.V0_4, directory);
         CompletableFuture<Void> load = startLoad();
 

@@ -54,6 +54,8 @@ record Release(String commit, List<String> modules) {
 
     static final Release V0_4 = new Release("efe0bc39", V0_3.modules());
 
+    static final Release V0_5 = new Release("0a21aa7e", V0_3.modules());
+
     /** That of the present code. */
     static final String CLASS_PATH = System.getProperty("java.class.path");
 

@@ -38,6 +38,12 @@ class ReleasedApiIT {
 
     @Test
     void apiOfTheLastReleaseHasNoChanges() throws IOException, NotFoundException {
+        assertNoChangesSince(Release.V0_5);
+    }
+
+    @Test
+    @Tag("sweep")
+    void apiOfRelease04HasNoChanges() throws IOException, NotFoundException {
         assertNoChangesSince(Release.V0_4);
     }
 

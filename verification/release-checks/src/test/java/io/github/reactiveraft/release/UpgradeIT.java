@@ -53,6 +53,7 @@ class UpgradeIT {
     private static String second = "";
     private static String third = "";
     private static String fourth = "";
+    private static String fifth = "";
 
     @TempDir
     Path directory;
@@ -63,6 +64,7 @@ class UpgradeIT {
         second = Release.classPathWith(Release.V0_2.build(releases));
         third = Release.classPathWith(Release.V0_3.build(releases));
         fourth = Release.classPathWith(Release.V0_4.build(releases));
+        fifth = Release.classPathWith(Release.V0_5.build(releases));
     }
 
     @Test
@@ -118,7 +120,7 @@ class UpgradeIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"0.3", "0.4"})
+    @ValueSource(strings = {"0.3", "0.4", "0.5"})
     void membersAreUpgradedAndRolledBackUnderLoad(String release) throws IOException {
         try (NodeProcesses nodes = new NodeProcesses(directory)) {
             nodes.startAll(classPathOf(release), "--strict-bootstrap");
@@ -155,7 +157,7 @@ class UpgradeIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"0.2", "0.3", "0.4"})
+    @ValueSource(strings = {"0.2", "0.3", "0.4", "0.5"})
     void backupOfAReleaseIsRestoredOnOneNodeAndTheOthersJoinEmpty(String release) throws IOException {
         try (NodeProcesses nodes = new NodeProcesses(directory)) {
             nodes.startAll(classPathOf(release));
@@ -218,7 +220,7 @@ class UpgradeIT {
 
     private static String classPathOf(String release) {
         return Objects.requireNonNull(
-                Map.of("0.2", second, "0.3", third, "0.4", fourth).get(release));
+                Map.of("0.2", second, "0.3", third, "0.4", fourth, "0.5", fifth).get(release));
     }
 
     private ChildProcess load(String name, String classPath, NodeProcesses nodes) {
