@@ -8,6 +8,7 @@ import io.github.reactiveraft.cli.json.ClusterIdFields;
 import io.github.reactiveraft.core.storage.InspectedIdentity;
 import io.github.reactiveraft.core.storage.LostMajority;
 import io.github.reactiveraft.core.storage.StorageInspection;
+import io.github.reactiveraft.core.storage.StorageVerdict;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
@@ -49,7 +50,7 @@ record RecoveryReport(
                     found.directory(),
                     last.term(),
                     last.index(),
-                    !found.verdict().isSound());
+                    found.verdict() == StorageVerdict.UNUSABLE);
         }
 
         String text() {

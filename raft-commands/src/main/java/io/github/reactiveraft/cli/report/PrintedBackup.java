@@ -24,7 +24,7 @@ public record PrintedBackup(
         boolean local) {
 
     public static final String LOCAL =
-            "It was taken without a leader, so it may lack commands that were acknowledged before";
+            "It was taken without a leader, so it may lack commands that were acknowledged before. After a restart, that can be all since the last snapshot; 'raft log unsafe-recover' keeps the whole log";
 
     public static PrintedBackup of(Backup file) {
         return of(file, file.byteCount(), Backups.clusterIdentity(file).orElse(null), Backups.isLocal(file));

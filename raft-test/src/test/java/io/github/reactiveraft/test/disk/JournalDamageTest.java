@@ -10,7 +10,11 @@ import io.github.reactiveraft.api.spi.LogStorage;
 import io.github.reactiveraft.api.spi.LogWrite;
 import io.github.reactiveraft.api.spi.StorageException;
 import io.github.reactiveraft.core.storage.DiskFile;
+import io.github.reactiveraft.core.storage.LostMajority;
+import io.github.reactiveraft.core.storage.RaftStorage;
 import io.github.reactiveraft.core.storage.internal.file.AtomicFile;
+import io.github.reactiveraft.core.storage.internal.file.HardStateFile;
+import io.github.reactiveraft.core.storage.internal.file.MissingTailFile;
 import io.github.reactiveraft.core.storage.internal.journal.JournalMark;
 import io.github.reactiveraft.core.storage.internal.log.Segment;
 import io.github.reactiveraft.test.contract.LogStorageContract;
@@ -246,6 +250,77 @@ class JournalDamageTest {
             assertThat(found.isDoubtful()).isFalse();
         }
         positionOf(log.disk, Segment.inOrder(log.disk.names("")).get(0), lastIndex(log));
+
+        for (int cut = 0; cut < 10; cut++) {
+            SplittableRandom fate = new SplittableRandom(cut);
+            host.restart(disk -> disk.crash(fate));
+            LogStorage storage = log.newStorage();
+            long next = storage.open(log.identity).lastIndex() + 1;
+            host.lastOperation = host.operationCount + 1;
+            assertThatThrownBy(() -> storage.write(List.of(new LogWrite(null, 0, commands(1, next, next, 900)))))
+                    .isInstanceOf(StorageException.class);
+        }
+    }
+
+    @Test
+    void badSectorInOneCopyOfTheVoteCostsNothing() {
+        JournalHost host = crashed(6);
+        host.logs.get(0).disk.breakSector(HardStateFile.NAME, 0);
+
+        assertThat(lostCount(host)).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void lastOfSeveralVotersIsRecoveredByForceOnceTheLossIsAccepted(boolean hasStarted) throws IOException {
+        JournalHost host = crashed(6);
+        JournalHost.Log log = host.logs.get(0);
+        String name = host.journalName();
+        host.journals.flip(name, positionOf(host.journals, name, 10), 1);
+        // Without a host, a simulated directory is searched for its journal.
+        AtomicFile.create(log.disk, name, AtomicFile.read(host.journals, name, RING_BYTES), RING_BYTES);
+        if (hasStarted) {
+            log.newStorage().open(log.identity);
+            host.restart(CrashDisk::kill);
+        }
+        List<RaftStorage> left = List.of(RaftStorage.on(log.disk));
+        assertThatThrownBy(() -> LostMajority.of(left)).isInstanceOf(StorageException.class);
+
+        log.disk.delete(hasStarted ? MissingTailFile.NAME : JournalMark.NAME);
+        LostMajority.of(left).unsafeRecover();
+
+        assertThat(log.newStorage().open(log.identity).lastIndex())
+                .as("9 entries and the new members")
+                .isEqualTo(10);
+    }
+
+    @Test
+    void deletedMarkDoesNotHideAnUnreadableEnd() throws IOException {
+        JournalHost host = crashed(6);
+        int last = lastSector(host);
+        IntStream.rangeClosed(last - 5, last).forEach(sector -> host.journals.breakSector(host.journalName(), sector));
+        JournalHost.Log log = host.logs.get(0);
+        JournalMark.delete(log.disk);
+
+        assertThat(log.newStorage().open(log.identity).lastKnown()).isEqualTo(new EntryId(1, Long.MAX_VALUE));
+    }
+
+    @Test
+    void badSectorInALogTakesNothingThatTheJournalHas() throws IOException {
+        for (int sector = 2; sector < 16; sector++) {
+            JournalHost host = crashed(12);
+            JournalHost.Log log = host.logs.get(0);
+            String segment = Segment.inOrder(log.disk.names("")).get(0);
+            log.disk.breakSector(segment, sector);
+
+            assertThat(log.newStorage().open(log.identity).lastIndex()).isEqualTo(lastIndex(log));
+
+            // The log has its own proof now that these entries were synced.
+            host.journals = new CrashDisk();
+            host.restart(CrashDisk::kill);
+            zero(log.disk, segment, 4);
+            assertThat(log.newStorage().open(log.identity).lastKnown().index()).isGreaterThanOrEqualTo(lastIndex(log));
+        }
     }
 
     @ParameterizedTest

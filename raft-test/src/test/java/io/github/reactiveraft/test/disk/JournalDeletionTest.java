@@ -94,6 +94,29 @@ class JournalDeletionTest {
     }
 
     @Test
+    void hostWithANewCatalogKeepsTheJournal() {
+        host.logs.forEach(log -> log.disk = new CrashDisk());
+        host.restart(CrashDisk::kill).belongTo(2);
+
+        assertThat(host.cleanUp(true)).containsExactly(host.journals.locate(journal));
+    }
+
+    @Test
+    void oldCopyThatServesKeepsTheJournalOfItsOriginal() {
+        host.stop();
+        CrashDisk old = moved.disk.copy();
+        host.restart(CrashDisk::kill);
+        moved.open();
+        moved.close();
+        host.busy();
+        moved.disk = old;
+        host.restart(CrashDisk::kill);
+        host.logs.forEach(log -> log.newStorage().open(log.identity));
+
+        assertThat(host.cleanUp(true)).hasSize(1);
+    }
+
+    @Test
     void laterJournalsDoNotPileUpBesideOneThatIsKept() {
         moved.disk.moved(true);
         moved.isStalled = true;

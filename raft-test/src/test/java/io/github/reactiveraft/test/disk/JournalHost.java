@@ -45,7 +45,7 @@ final class JournalHost implements JournalDirectories, NodeTime {
 
     private static final int[] PAYLOADS = {0, 30, 200, 200, 1024};
 
-    final List<Log> logs = List.of(new Log(1), new Log(2), new Log(3));
+    final List<Log> logs = List.of(new Log(1L << 50), new Log(2L << 50), new Log(3L << 50));
 
     CrashDisk journals = new CrashDisk();
     long operationCount;
@@ -86,7 +86,7 @@ final class JournalHost implements JournalDirectories, NodeTime {
     /** Returns the journals that are kept for a directory that cannot be seen. */
     List<String> cleanUp(boolean doAllServe) {
         journal.cleanup(() -> doAllServe).run();
-        return journal.keptFiles();
+        return journal.kept().paths();
     }
 
     /** One group's log. */
@@ -206,6 +206,7 @@ final class JournalHost implements JournalDirectories, NodeTime {
         }
         disks().forEach(disk -> disk.guard(() -> operationCount++ < lastOperation));
         journal = new HostJournal(this, thread::add, loops::add, this, random);
+        journal.belongTo(1);
         return journal;
     }
 

@@ -76,6 +76,9 @@ public final class HostRuntime implements RaftHost {
         this.copy = found.copy();
         GroupContext context = node.control().context();
         catalogLoop = node.control().loop();
+        Optional.ofNullable(parts.journal())
+                .ifPresent(
+                        journal -> journal.belongTo(catalogLoop.view().binding().directory()));
         loop = new HostLoop(parts, context.loop());
         budgets = new HostBudgets(parts.memoryBytes(), context.heap().process(), context.loop());
         heaps = new HostHeaps(parts.self(), context.heap().process());

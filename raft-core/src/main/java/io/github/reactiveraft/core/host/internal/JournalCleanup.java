@@ -2,6 +2,7 @@ package io.github.reactiveraft.core.host.internal;
 
 import io.github.reactiveraft.core.host.internal.catalog.Catalog;
 import io.github.reactiveraft.core.storage.internal.journal.HostJournal;
+import io.github.reactiveraft.core.storage.internal.journal.KeptJournals;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -53,7 +54,7 @@ final class JournalCleanup {
             Runnable cleanup = journal.cleanup(doAllServe);
             loop.attempt("delete old journals", parts.onIo(cleanup::run));
         }
-        report(journal.keptFiles());
+        report(journal.kept());
     }
 
     /** Why a journal is kept, or empty. */
@@ -61,20 +62,24 @@ final class JournalCleanup {
         return problem;
     }
 
-    private void report(List<String> kept) {
+    private void report(KeptJournals kept) {
         List<String> groups = slots.stream()
                 .filter(ReplicaSlot::mayLackDirectory)
                 .map(slot -> slot.id.name())
                 .toList();
-        if (kept.isEmpty() || groups.isEmpty()) {
+        if (kept.paths().isEmpty() || (groups.isEmpty() && !kept.doAllServe())) {
             problem = "";
             return;
         }
         boolean isNew = problem.isEmpty();
-        problem = "Host " + parts.self() + " keeps the journal " + first(kept, 1)
-                + ", which may have the last entries of " + first(groups, MAX_NAMED_GROUPS)
-                + ": put back any directory that was moved, and leave the journal in place. The host deletes it once"
-                + " those replicas serve or are deleted";
+        String why = groups.isEmpty()
+                ? "a directory that is missing, unreadable or replaced by an older copy: stop the host and put that back."
+                        + " If it is gone for good, move the journal out of the host's directory"
+                : first(groups, MAX_NAMED_GROUPS)
+                        + ": if a directory was moved, stop the host, and put it back in place of any new one."
+                        + " The host deletes the journal once those replicas serve or are deleted";
+        problem = "Host " + parts.self() + " keeps the journal " + first(kept.paths(), 1)
+                + ", which may have the last entries of " + why;
         if (isNew) {
             LOG.warn("node={} {}", parts.self(), problem);
         }

@@ -165,7 +165,8 @@ final class Replicas {
             if (goal != ReplicaSlot.Goal.RUN) {
                 work(slot, replica.node().close());
             }
-        } else if (goal == ReplicaSlot.Goal.DELETE && (isDue || slot.retryAt == Long.MAX_VALUE)) {
+        } else if (goal == ReplicaSlot.Goal.DELETE && (isDue || !slot.hasTriedDeletion)) {
+            slot.hasTriedDeletion = true;
             work(slot, delete(slot));
         } else if (goal == ReplicaSlot.Goal.RUN && group != null && isDue && (isCurrent || group.isServing())) {
             work(slot, start(slot, group));

@@ -138,8 +138,8 @@ final class PeerProblems {
         return isElectionOver && contact.isDenying() && status != null && status.leader() == null
                 ? problem(
                         Cause.VOTE_DENIED,
-                        "has newer entries than this node, but does not start an election",
-                        "look at the disk of %s")
+                        "claims newer entries than this node without starting an election",
+                        "look at the disk of %s, which may be full or damaged; see 'Damaged data' in docs/operate/troubleshooting.md")
                 : null;
     }
 

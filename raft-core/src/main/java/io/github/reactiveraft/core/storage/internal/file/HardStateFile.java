@@ -161,7 +161,7 @@ public final class HardStateFile implements Closeable {
             throw StorageErrors.corrupt(path, file.size(), "it must be " + HardStateSlots.BYTES + " bytes long");
         }
         ByteBuffer all = ByteBuffer.allocate(HardStateSlots.BYTES);
-        file.read(0, all);
+        new TolerantFile(file, path).read(0, all);
         return new HardStateSlots(all.flip(), path);
     }
 

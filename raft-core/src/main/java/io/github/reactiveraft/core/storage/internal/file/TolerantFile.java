@@ -13,7 +13,7 @@ import java.util.TreeSet;
  * Reads a file around its bad sectors, so that they cost no more than other damage. They read as zeros, which match no
  * checksum. Code that gives zeros a meaning must ask {@link #firstUnreadable}.
  */
-public final class TolerantFile extends ForwardingFile {
+public class TolerantFile extends ForwardingFile {
 
     private static final int SECTOR_BYTES = 512;
 
@@ -24,6 +24,8 @@ public final class TolerantFile extends ForwardingFile {
 
     /** Where the bad sectors begin. They are not tried again, because a disk can take seconds to give up. */
     private final NavigableSet<Long> unreadable = new TreeSet<>();
+
+    private boolean hasBadSectors;
 
     public TolerantFile(DiskFile file, String path) {
         super(file);
@@ -42,13 +44,18 @@ public final class TolerantFile extends ForwardingFile {
                 : OptionalLong.empty();
     }
 
+    /** Whether a read has ever met one, even if it was replaced since. */
     public boolean hasBadSectors() {
-        return !unreadable.isEmpty();
+        return hasBadSectors;
+    }
+
+    protected final boolean touchesBadSector(long from, long before) {
+        return hasBadSectors && !unreadable.subSet(startOfSector(from), before).isEmpty();
     }
 
     @Override
     public int read(long position, ByteBuffer target) throws IOException {
-        if (firstUnreadable(position, position + target.remaining()).isPresent()) {
+        if (touchesBadSector(position, position + target.remaining())) {
             return readBySector(position, target);
         }
         int start = target.position();
@@ -84,6 +91,7 @@ public final class TolerantFile extends ForwardingFile {
                 throw new IOException(path + " cannot be read: " + failure.getMessage(), failure);
             }
             unreadable.add(sector);
+            hasBadSectors = true;
             return new byte[SECTOR_BYTES];
         }
     }

@@ -232,16 +232,14 @@ public final class DirectoryInspector implements Closeable {
         StorageVerdict loss = isAlone ? StorageVerdict.CORRUPT : StorageVerdict.DOUBTFUL;
         EntryId lacking = snapshots.judge(log.index(), log.start(), loss);
         EntryId stored = readStored(names, term);
-        boolean isLossAccepted = log.lacksOnlyJournalRecords() && !names.contains(JournalMark.NAME);
         noteJournal(names);
-        EntryId lastKnown = MissingTailFile.latestMissing(
-                List.of(
-                        lacking,
-                        stored == null ? EntryId.NONE : stored,
-                        isLossAccepted ? EntryId.NONE : log.lastKnown(term)),
-                log.index().lastEntry(),
-                snapshots.newest());
-        if (isLossAccepted && lastKnown.equals(EntryId.NONE)) {
+        List<EntryId> claims = new ArrayList<>(List.of(lacking, stored == null ? EntryId.NONE : stored));
+        boolean isLossAccepted = log.endsAtJournalDamage()
+                && !names.contains(JournalMark.NAME)
+                && latestMissing(claims).equals(EntryId.NONE);
+        claims.add(log.lastKnown(term));
+        EntryId lastKnown = latestMissing(claims);
+        if (isLossAccepted) {
             log.giveUp();
         } else {
             log.judge(lastKnown.equals(EntryId.NONE) ? StorageVerdict.CLEAN : loss);
@@ -273,6 +271,10 @@ public final class DirectoryInspector implements Closeable {
                 snapshots.snapshots(),
                 log.log(lastKnown),
                 findings.all());
+    }
+
+    private EntryId latestMissing(List<EntryId> claims) {
+        return MissingTailFile.latestMissing(claims, log.index().lastEntry(), snapshots.newest());
     }
 
     /** The entry that an earlier start has recorded, or null if the file has another format version. */

@@ -3,15 +3,17 @@ package io.github.reactiveraft.core.storage.internal.inspect;
 import io.github.reactiveraft.api.spi.StorageException;
 import io.github.reactiveraft.api.spi.StorageException.Reason;
 import io.github.reactiveraft.core.storage.Disk;
+import io.github.reactiveraft.core.storage.DiskFile;
 import io.github.reactiveraft.core.storage.StorageVerdict;
-import io.github.reactiveraft.core.storage.internal.file.AtomicFile;
 import io.github.reactiveraft.core.storage.internal.file.FileOwner;
 import io.github.reactiveraft.core.storage.internal.file.ForcedRecoveryFile;
 import io.github.reactiveraft.core.storage.internal.file.HardStateFile;
 import io.github.reactiveraft.core.storage.internal.file.HardStateSlot;
 import io.github.reactiveraft.core.storage.internal.file.HardStateSlots;
 import io.github.reactiveraft.core.storage.internal.file.StorageErrors;
+import io.github.reactiveraft.core.storage.internal.file.TolerantFile;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -37,7 +39,11 @@ final class HardStateInspector {
             findings.refuse(StorageVerdict.UNUSABLE, NAME, 0, 0, StorageErrors.corrupt(path, 0, "it is missing"));
             return null;
         }
-        HardStateSlots slots = new HardStateSlots(AtomicFile.read(disk, NAME, HardStateSlots.BYTES), path);
+        ByteBuffer content = ByteBuffer.allocate(HardStateSlots.BYTES);
+        try (DiskFile file = TolerantFile.open(disk, NAME)) {
+            file.read(0, content);
+        }
+        HardStateSlots slots = new HardStateSlots(content.flip(), path);
         long size = findings.size(NAME);
         int wanted = HardStateSlots.BYTES;
         if (size != wanted) {

@@ -61,9 +61,9 @@ final class LogInspector implements Closeable, LogScan.Report {
         return scan == null ? EntryId.NONE : scan.log().lastKnown(term);
     }
 
-    /** See {@link LogScan#lacksOnlyJournalRecords}. */
-    boolean lacksOnlyJournalRecords() {
-        return scan != null && scan.lacksOnlyJournalRecords();
+    /** See {@link LogScan#endsAtJournalDamage}. */
+    boolean endsAtJournalDamage() {
+        return scan != null && scan.endsAtJournalDamage();
     }
 
     /** See {@link LogScanResult#isAlone}. */
@@ -99,7 +99,7 @@ final class LogInspector implements Closeable, LogScan.Report {
         }
         FileOwner whose = owner == null ? anyOwner(found) : owner;
         for (String name : found) {
-            open(replay.overlay(disk), name, whose);
+            open(replay, name, whose);
         }
         if (opened.isEmpty()) {
             return;
@@ -122,9 +122,9 @@ final class LogInspector implements Closeable, LogScan.Report {
     }
 
     /** Opens a segment, or reports why a node could not. */
-    private void open(Disk replayed, String name, FileOwner owner) throws IOException {
+    private void open(JournalReplay replay, String name, FileOwner owner) throws IOException {
         try {
-            Segment segment = Segment.open(replayed, name, owner);
+            Segment segment = Segment.open(disk, name, owner, replay.open(disk, name));
             opened.add(segment);
             Segment before = opened.size() < 2 ? null : opened.get(opened.size() - 2);
             if (before != null && before.header().number() == segment.header().number()) {

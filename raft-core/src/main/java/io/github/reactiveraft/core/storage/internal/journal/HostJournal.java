@@ -48,6 +48,8 @@ public final class HostJournal {
     /** The name of the file that is being created, or empty. */
     private volatile String creating = "";
 
+    private volatile long host;
+
     /**
      * @param thread runs one task at a time, which may block
      * @param loops runs a task after the turns of groups that are waiting
@@ -63,6 +65,11 @@ public final class HostJournal {
         this.reader = new JournalReader(disk, this::isWritten);
         this.old = new OldJournals(storage, disk, reader);
         this.nextCreation = new AtomicLong(time.nanos());
+    }
+
+    /** Tells the directory id of the host's catalog, before any log is opened. */
+    public void belongTo(long catalogDirectory) {
+        host = catalogDirectory;
     }
 
     public NodeTime time() {
@@ -108,7 +115,8 @@ public final class HostJournal {
             long id = random.nextLong() ^ time.wallMillis();
             if (!disk.list("").contains(JournalFile.nameOf(id))) {
                 creating = JournalFile.nameOf(id);
-                writers.add(new JournalWriter(new JournalFile(disk, id, storage.journalBytes()), thread, loops, time));
+                writers.add(new JournalWriter(
+                        new JournalFile(disk, id, host, storage.journalBytes()), thread, loops, time));
             }
         } catch (IOException failure) {
             LOG.warn(
@@ -145,8 +153,8 @@ public final class HostJournal {
         return old.mayExist() || writers.stream().anyMatch(JournalWriter::isRetired);
     }
 
-    /** The paths of the journals that the last cleanup has kept for a directory that it could not see. */
-    public List<String> keptFiles() {
+    /** As of the last cleanup. */
+    public KeptJournals kept() {
         return old.kept();
     }
 
@@ -161,10 +169,10 @@ public final class HostJournal {
         writers.forEach(writer -> writer.abandonedLogs().ifPresent(logs -> ended.put(writer, logs)));
         boolean allServe = doAllServe.getAsBoolean();
         return () -> {
-            ended.forEach((writer, logs) -> old.add(writer.name(), logs));
+            ended.forEach((writer, logs) -> old.add(writer.name(), logs, host));
             writers.removeAll(ended.keySet());
             old.deleteUnneeded(
-                    name -> writers.stream().anyMatch(writer -> writer.name().equals(name)), allServe);
+                    name -> writers.stream().anyMatch(writer -> writer.name().equals(name)), host, allServe);
         };
     }
 

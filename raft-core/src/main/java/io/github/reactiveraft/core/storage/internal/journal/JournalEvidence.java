@@ -1,9 +1,11 @@
 package io.github.reactiveraft.core.storage.internal.journal;
 
+import io.github.reactiveraft.api.model.Incarnation;
 import io.github.reactiveraft.api.spi.StorageException;
 import io.github.reactiveraft.core.storage.Disk;
 import io.github.reactiveraft.core.storage.internal.file.HardStateFile;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
@@ -26,6 +28,8 @@ final class JournalEvidence {
 
     private final Set<Long> replayed = new TreeSet<>();
 
+    private final List<Incarnation> starts = new ArrayList<>();
+    private final long host;
     private boolean isComplete;
 
     enum Verdict {
@@ -42,8 +46,9 @@ final class JournalEvidence {
      * The logs that a journal serves.
      *
      * @param areAll false if other logs may name it too
+     * @param host see {@link JournalScan#host}
      */
-    record Logs(Set<Long> numbers, boolean areAll) {}
+    record Logs(Set<Long> numbers, boolean areAll, long host) {}
 
     /**
      * Reads the directories. Blocks.
@@ -51,7 +56,8 @@ final class JournalEvidence {
      * @param doAllServe whether each replica of the host is a ready member of its group. Any other directory then
      *     belongs to a replica that was deleted or replaced
      */
-    JournalEvidence(List<Disk> directories, boolean doAllServe) {
+    JournalEvidence(List<Disk> directories, long host, boolean doAllServe) {
+        this.host = host;
         isComplete = doAllServe;
         for (Disk directory : directories) {
             try {
@@ -72,6 +78,7 @@ final class JournalEvidence {
         if (names.contains(HardStateFile.NAME)) {
             // A start stores its number only after its replay is durable.
             HardStateFile.lastStart(directory).ifPresent(start -> {
+                starts.add(start);
                 unreplayed.add(JournalMark.logOf(start));
                 replayed.add(JournalMark.logBefore(start));
             });
@@ -79,13 +86,23 @@ final class JournalEvidence {
     }
 
     Verdict judge(String journal, Logs logs) {
-        boolean areAllSeen = logs.areAll()
-                && logs.numbers().stream().allMatch(log -> replayed.contains(log) || unreplayed.contains(log));
-        if (!areAllSeen && !isComplete) {
+        List<Long> unseen = logs.numbers().stream()
+                .filter(log -> !replayed.contains(log) && !unreplayed.contains(log))
+                .toList();
+        boolean isNeeded = named.contains(journal) || !Collections.disjoint(logs.numbers(), unreplayed);
+        boolean mayLackDirectory = !unseen.isEmpty() || (!logs.areAll() && !isNeeded);
+        if (mayLackDirectory && !areGoneForGood(unseen, logs.host())) {
             return Verdict.UNKNOWN;
         }
-        return named.contains(journal) || !Collections.disjoint(logs.numbers(), unreplayed)
-                ? Verdict.NEEDED
-                : Verdict.UNNEEDED;
+        return isNeeded ? Verdict.NEEDED : Verdict.UNNEEDED;
+    }
+
+    /** A new catalog knows nothing of earlier replicas, and a group with one voter also serves from an old copy. */
+    private boolean areGoneForGood(List<Long> unseen, long ofHost) {
+        boolean isSameCatalog = ofHost == 0 ? !starts.isEmpty() : ofHost == host;
+        return isComplete
+                && isSameCatalog
+                && unseen.stream()
+                        .noneMatch(log -> starts.stream().anyMatch(start -> JournalMark.isMissedBy(start, log)));
     }
 }

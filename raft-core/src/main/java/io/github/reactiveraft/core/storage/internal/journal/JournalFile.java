@@ -28,6 +28,7 @@ final class JournalFile {
     private static final byte[] PADDING = new byte[JournalRecord.HEADER_BYTES];
 
     private final long id;
+    private final long host;
     private final int size;
     private final DiskFile file;
     private final ByteBuffer buffer;
@@ -45,7 +46,8 @@ final class JournalFile {
     record Batch(long start, long end, long neededFrom, List<Write> writes) {}
 
     /** Creates the file durably. It begins with a record, so that a file of zeros counts as damaged. */
-    JournalFile(Disk disk, long id, int size) throws IOException {
+    JournalFile(Disk disk, long id, long host, int size) throws IOException {
+        this.host = host;
         this.id = id;
         this.size = size;
         this.buffer = ByteBuffer.allocate(batchBytes(size)).order(ByteOrder.LITTLE_ENDIAN);
@@ -138,7 +140,7 @@ final class JournalFile {
         int end = (int) (batch.end() - batch.start());
         int length = end - buffer.position() - JournalRecord.HEADER_BYTES;
         Arrays.fill(buffer.array(), buffer.position(), end, (byte) 0);
-        new JournalRecord(offset, batch.start(), batch.neededFrom(), 0, 0, 0, length, 0, EntryId.NONE)
+        new JournalRecord(offset, batch.start(), batch.neededFrom(), 0, host, 0, length, 0, EntryId.NONE)
                 .write(buffer, id);
         buffer.position((int) (summaryOffset(offset) - batch.start()));
         new JournalSummary(recentFrom, List.copyOf(recent.values())).write(buffer, batch, id);

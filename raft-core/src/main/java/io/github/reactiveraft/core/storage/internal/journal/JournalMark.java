@@ -22,6 +22,9 @@ public record JournalMark(long journalId, int journalBytes, long log) {
     private static final long MAGIC = 0x314E_524A_4641_5246L;
     private static final int BODY_BYTES = 20;
 
+    /** The number of any other directory's log seems to be up to billions of starts away. */
+    private static final int MAX_MISSED_STARTS = 1_000;
+
     /**
      * Tells the records of one start of one directory from all others. Within a start, no frame is ever overwritten.
      */
@@ -32,6 +35,12 @@ public record JournalMark(long journalId, int journalBytes, long log) {
     /** The same for the start before this one. */
     static long logBefore(Incarnation start) {
         return 31 * start.drawn() + start.previous();
+    }
+
+    /** Whether a log is of this data, but of a start that this copy of the data has missed. */
+    static boolean isMissedBy(Incarnation copy, long log) {
+        long startsAhead = ((log - 31 * copy.drawn()) >> Integer.SIZE) - (copy.previous() >> Integer.SIZE);
+        return log != logOf(copy) && log != logBefore(copy) && startsAhead >= 0 && startsAhead <= MAX_MISSED_STARTS;
     }
 
     /** Returns nothing if the file is damaged. */

@@ -69,9 +69,11 @@ public final class JournalReader {
         Optional<JournalMark> mark = isMarked ? JournalMark.read(log) : Optional.empty();
         JournalReplay replay = mark.isPresent()
                 ? fromNamedFile(log, segment, mark.get())
-                : fromAnyFile(log, segment, JournalMark.logOf(start))
-                        .withBeyond(isMarked ? loss(log, "its file " + JournalMark.NAME + " is damaged") : null);
-        return replay.withZeros(log, identity.owner());
+                : fromAnyFile(log, segment, JournalMark.logOf(start));
+        if (isMarked && mark.isEmpty()) {
+            replay = replay.withBeyond(loss(log, "its file " + JournalMark.NAME + " is damaged"));
+        }
+        return replay.fittedTo(log, identity.owner(), isMarked);
     }
 
     private JournalReplay fromNamedFile(Disk log, String segment, JournalMark mark) throws IOException {
@@ -140,7 +142,7 @@ public final class JournalReader {
             if (payload != null && each.segment() == number) {
                 frames.add(new EncodedFrames(number, each.position(), payload, each.last()));
             } else if (payload == null && scan.wasSynced(each) && scan.isNeeded(each)) {
-                damagedAt = OptionalLong.of(each.offset());
+                damagedAt = OptionalLong.of(Math.min(each.offset(), damagedAt.orElse(Long.MAX_VALUE)));
             }
             last = payload != null || scan.wasSynced(each) ? each : last;
         }

@@ -82,6 +82,11 @@ record JournalRecord(
         return log == 0 && length == 0;
     }
 
+    /** The directory id of the host's catalog if this is a record of padding, and otherwise 0. */
+    long host() {
+        return log == 0 && position == 0 ? segment : 0;
+    }
+
     /** Reads the payload from a ring of this size; null if it does not match its checksum. */
     @Nullable
     ByteBuffer payload(DiskFile file, int ringBytes) throws IOException {

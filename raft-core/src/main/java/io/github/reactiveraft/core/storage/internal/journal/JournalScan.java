@@ -29,6 +29,7 @@ final class JournalScan {
     private final int ringBytes;
     private final Map<Long, NavigableMap<Long, JournalRecord>> byLog = new TreeMap<>();
 
+    private long host;
     private long neededFrom;
     private long syncedUpTo;
     private boolean hasSummaries;
@@ -48,6 +49,11 @@ final class JournalScan {
         }
         JournalRecord newest = headers.get(headers.size() - 1);
         hasSummaries = headers.stream().anyMatch(JournalSummary::isSummary);
+        host = headers.stream()
+                .mapToLong(JournalRecord::host)
+                .filter(id -> id != 0)
+                .findFirst()
+                .orElse(0);
         isTorn = !newest.isEndOfJournal();
         neededFrom = newest.neededFrom();
         // A bad sector may have held the proof that the last batch was synced.
@@ -69,6 +75,11 @@ final class JournalScan {
     /** The records of a log, in the order in which they were written. Their payloads may be lost. */
     Collection<JournalRecord> recordsOf(long log) {
         return byLog.getOrDefault(log, Collections.emptyNavigableMap()).values();
+    }
+
+    /** See {@link JournalRecord#host}; 0 if no record tells it. */
+    long host() {
+        return host;
     }
 
     Set<Long> logs() {

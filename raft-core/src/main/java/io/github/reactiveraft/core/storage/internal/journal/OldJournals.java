@@ -24,7 +24,7 @@ final class OldJournals {
     /** Remembered, because a journal may be kept for long. Guarded by this. */
     private final Map<String, JournalEvidence.Logs> logs = new TreeMap<>();
 
-    private volatile List<String> kept = List.of();
+    private volatile KeptJournals kept = KeptJournals.NONE;
     private volatile boolean mayExist = true;
     private boolean isClosed;
 
@@ -35,16 +35,15 @@ final class OldJournals {
     }
 
     /** Takes over a journal of this process, which only these logs still need. */
-    synchronized void add(String name, Set<Long> abandoned) {
-        logs.put(name, new JournalEvidence.Logs(abandoned, true));
+    synchronized void add(String name, Set<Long> abandoned, long host) {
+        logs.put(name, new JournalEvidence.Logs(abandoned, true, host));
     }
 
     boolean mayExist() {
         return mayExist;
     }
 
-    /** The paths of the journals that a directory may need which cannot be seen. */
-    List<String> kept() {
+    KeptJournals kept() {
         return kept;
     }
 
@@ -53,7 +52,7 @@ final class OldJournals {
      *
      * @param isInUse whether an open log may still use the journal of this name
      */
-    synchronized void deleteUnneeded(Predicate<String> isInUse, boolean doAllServe) {
+    synchronized void deleteUnneeded(Predicate<String> isInUse, long host, boolean doAllServe) {
         if (isClosed) {
             return;
         }
@@ -63,7 +62,7 @@ final class OldJournals {
             logs.keySet().retainAll(names);
             mayExist = !names.isEmpty();
             JournalEvidence evidence =
-                    new JournalEvidence(names.isEmpty() ? List.of() : storage.replicaDirectories(), doAllServe);
+                    new JournalEvidence(names.isEmpty() ? List.of() : storage.replicaDirectories(), host, doAllServe);
             List<String> unknown = new ArrayList<>();
             for (String name : names) {
                 JournalEvidence.Verdict verdict = name.endsWith(AtomicFile.TEMPORARY)
@@ -75,7 +74,7 @@ final class OldJournals {
                     unknown.add(disk.locate(name));
                 }
             }
-            kept = List.copyOf(unknown);
+            kept = new KeptJournals(List.copyOf(unknown), doAllServe);
         } catch (IOException failure) {
             mayExist = true;
             LOG.info("Old journals stay in {} for now: {}", disk.locate(""), failure.toString());
@@ -91,12 +90,12 @@ final class OldJournals {
         try {
             JournalScan scan = reader.scan(name);
 
-            known = new JournalEvidence.Logs(scan.logs(), scan.namesAllLogs(storage.journalBytes()));
+            known = new JournalEvidence.Logs(scan.logs(), scan.namesAllLogs(storage.journalBytes()), scan.host());
             logs.put(name, known);
             return known;
         } catch (IOException unreadable) {
             LOG.debug("Cannot tell which logs {} serves", disk.locate(name), unreadable);
-            return new JournalEvidence.Logs(Set.of(), false);
+            return new JournalEvidence.Logs(Set.of(), false, 0);
         }
     }
 

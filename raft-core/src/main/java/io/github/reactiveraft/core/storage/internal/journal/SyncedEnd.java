@@ -20,6 +20,11 @@ public record SyncedEnd(
 
     public static final SyncedEnd NONE = new SyncedEnd(0, EntryId.NONE, null, null);
 
+    /** Whether this is damage to the journal, and not to the log. */
+    public boolean isCause(@Nullable StorageException why) {
+        return why != null && (why.equals(hole) || why.equals(beyond));
+    }
+
     SyncedEnd withBeyond(@Nullable StorageException why) {
         return new SyncedEnd(position, last, hole, why);
     }

@@ -80,8 +80,12 @@ public final class Segment implements Closeable {
      * @throws io.github.reactiveraft.api.spi.StorageException if it has another owner or another format version
      */
     public static Segment open(Disk disk, String name, FileOwner owner) throws IOException {
+        return open(disk, name, owner, TolerantFile.open(disk, name));
+    }
+
+    /** The same with a file that is open. It is closed if this fails. */
+    public static Segment open(Disk disk, String name, FileOwner owner, TolerantFile file) throws IOException {
         String path = disk.locate(name);
-        TolerantFile file = TolerantFile.open(disk, name);
         boolean opened = false;
         try {
             ByteBuffer start = ByteBuffer.allocate(SegmentHeader.MAX_BYTES);

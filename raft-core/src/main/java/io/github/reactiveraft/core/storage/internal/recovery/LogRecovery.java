@@ -9,6 +9,7 @@ import io.github.reactiveraft.core.storage.internal.file.ForcedRecoveryFile;
 import io.github.reactiveraft.core.storage.internal.file.MissingTailFile;
 import io.github.reactiveraft.core.storage.internal.journal.JournalMark;
 import io.github.reactiveraft.core.storage.internal.journal.JournalReplay;
+import io.github.reactiveraft.core.storage.internal.journal.ReplayedFile;
 import io.github.reactiveraft.core.storage.internal.log.LogIndex;
 import io.github.reactiveraft.core.storage.internal.log.Segment;
 import io.github.reactiveraft.core.storage.internal.log.SegmentHeader;
@@ -42,13 +43,14 @@ final class LogRecovery {
     private final int entryBytes;
     private final EntryId snapshot;
     private final JournalReplay replay;
-    private final RecoveryReport report = new RecoveryReport();
+    private final RecoveryReport report;
     private EntryId lastKnown = EntryId.NONE;
     private List<LogIndex> stranded = List.of();
 
     /** @param index empty; receives the recovered log */
     LogRecovery(Disk disk, OpenDirectoryFiles files, LogIndex index, int entryBytes, JournalReplay replay) {
         this.replay = replay;
+        this.report = new RecoveryReport(replay.synced());
         this.disk = disk;
         this.files = files;
         this.index = index;
@@ -62,7 +64,7 @@ final class LogRecovery {
      * @param segmentBytes the length of a new segment, if one is needed
      */
     SegmentScan.End run(int segmentBytes) throws IOException {
-        replay.writeInto(disk);
+        ReplayedFile replayed = files.reopenLast(disk, replay);
         List<SegmentSequence> sequences = files.segments().stream()
                 .map(segment -> SegmentSequence.of(segment.header()))
                 .toList();
@@ -77,16 +79,21 @@ final class LogRecovery {
         findLastKnown(scan);
         // Comes first, because later steps may need the space.
         deleteTemporary();
+        replayed.persist();
         report.dropTornTail();
         if (replay.isTorn()) {
             report.tornJournal(disk.locate(""));
         }
         makeDurable(end);
-        if ((isSuspect && isDamagedAtItsEnd(end)) || (scan.restsOnJournal() && index.contains(snapshot))) {
-            end = continueInNewSegment(segmentBytes);
-        } else if (files.lastSegment().file().hasBadSectors()) {
+        SegmentScan.End full = SegmentScan.End.ofFull(files.lastSegment());
+        if (replayed.hasBadSectors()) {
             report.badSectors(files.lastSegment());
-            end = SegmentScan.End.ofFull(files.lastSegment());
+            end = full;
+        }
+        // No frame can follow here to take over what the journal has proved.
+        boolean restsOnJournal = end.equals(full) && replay.synced().position() > 0;
+        if ((isSuspect && isDamagedAtItsEnd(end)) || (restsOnJournal && index.contains(snapshot))) {
+            end = continueInNewSegment(segmentBytes);
         }
         files.snapshots().putAside(disk);
         if (!index.contains(snapshot)) {
@@ -149,7 +156,7 @@ final class LogRecovery {
      * of a group: any other one can get its entries back, and must not vote without them.
      */
     private boolean isLossAccepted(LogScan scan, long term) throws IOException {
-        return scan.lacksOnlyJournalRecords()
+        return scan.endsAtJournalDamage()
                 && !files.names().contains(JournalMark.NAME)
                 && (isAlone(scan.log())
                         || ForcedRecoveryFile.isDue(disk, files.identity().owner(), term));

@@ -32,8 +32,10 @@ public final class LogScan {
     private boolean isLossUnknown;
     private SegmentScan.End end;
     private SyncedEnd synced = SyncedEnd.NONE;
-    private boolean restsOnJournal;
-    private boolean hasOwnLoss;
+    private boolean isSuspect;
+
+    /** The damage at which the valid entries end, while the log is not connected. */
+    private @Nullable StorageException firstLoss;
 
     /** Receives everything unusual. */
     public interface Report {
@@ -78,19 +80,14 @@ public final class LogScan {
         return end;
     }
 
-    /** Whether the last segment has damage that would pass for its end, or for a torn write, without the journal. */
-    boolean restsOnJournal() {
-        return restsOnJournal;
-    }
-
-    /** Whether the log lacks entries, and would lack none if its journal were intact. */
-    public boolean lacksOnlyJournalRecords() {
-        return restsOnJournal && !hasOwnLoss && synced.hole() != null;
+    /** Whether the valid entries end at damage to the journal. */
+    public boolean endsAtJournalDamage() {
+        return !log.isConnected() && synced.isCause(firstLoss);
     }
 
     /** Call if other files on the disk are damaged: then an apparent torn write may be damage, too. */
     public void suspect() {
-        isDamaged = true;
+        isSuspect = true;
     }
 
     /** @param journaled what a journal proves about the last segment */
@@ -146,7 +143,6 @@ public final class LogScan {
         StorageException beyond = synced.beyond();
         if (beyond != null) {
             disconnect(segment, end.position(), 0, beyond);
-            restsOnJournal = true;
         }
         if (isLossUnknown) {
             report.lost(log.isConnected() ? 0 : log.expectedIndex(), 0);
@@ -163,7 +159,11 @@ public final class LogScan {
         EntryId last = log.lastEntry();
         boolean isNext =
                 last == null ? isLossUnknown || log.expectedIndex() == header.firstIndex() : last.equals(before);
-        if (!isNext) {
+        if (!isNext && !log.isConnected() && log.index().lastEntry().equals(before)) {
+            // An earlier start has found the damage, and has gone on from before it. It says nothing about later
+            // writes.
+            isDamaged = false;
+        } else if (!isNext) {
             String what = "it continues after index " + before.index() + " of term " + before.term()
                     + ", but the files before it end with index " + (log.expectedIndex() - 1)
                     + (last == null ? "" : " of term " + last.term());
@@ -204,7 +204,7 @@ public final class LogScan {
                 return position;
             }
             StorageException why = frames.provenDamage(position, garbageEnd, last);
-            if (why == null && isDamaged) {
+            if (why == null && (isDamaged || isSuspect)) {
                 // On a damaged disk, this may be damage as well.
                 why = StorageErrors.corrupt(segment.path(), position, "no valid frame, behind other damage");
             }
@@ -220,11 +220,11 @@ public final class LogScan {
     /** Names the damaged file, if a frame is invalid that the journal proves to have been durable. */
     private StorageException whyNotSynced(Segment segment, long position, long garbageEnd) throws IOException {
         StorageException own = frames.provenDamage(position, garbageEnd, true);
-        hasOwnLoss |= own != null || (!restsOnJournal && !log.isConnected());
+
         if (own != null) {
             return own;
         }
-        restsOnJournal = true;
+
         StorageException hole = synced.hole();
         return hole != null
                 ? hole
@@ -272,6 +272,7 @@ public final class LogScan {
     }
 
     private void disconnect(Segment segment, long offset, long byteCount, StorageException why) {
+        firstLoss = log.isConnected() ? why : firstLoss;
         log.disconnect();
         reportDamage(segment, offset, byteCount, why);
     }

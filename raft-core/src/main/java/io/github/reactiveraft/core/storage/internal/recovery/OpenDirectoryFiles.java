@@ -5,6 +5,8 @@ import io.github.reactiveraft.core.storage.Disk;
 import io.github.reactiveraft.core.storage.internal.file.HardStateFile;
 import io.github.reactiveraft.core.storage.internal.file.IdentityFile;
 import io.github.reactiveraft.core.storage.internal.file.StorageErrors;
+import io.github.reactiveraft.core.storage.internal.journal.JournalReplay;
+import io.github.reactiveraft.core.storage.internal.journal.ReplayedFile;
 import io.github.reactiveraft.core.storage.internal.log.Segment;
 import io.github.reactiveraft.core.storage.internal.snapshot.FoundSnapshots;
 import java.io.Closeable;
@@ -80,6 +82,15 @@ record OpenDirectoryFiles(
             segment.close();
         }
         return gone;
+    }
+
+    /** From now on, the last segment reads as it is with the frames from its journal. */
+    ReplayedFile reopenLast(Disk disk, JournalReplay replay) throws IOException {
+        Segment last = segments.remove(segments.size() - 1);
+        last.close();
+        ReplayedFile file = replay.open(disk, last.name());
+        segments.add(Segment.open(disk, last.name(), identity.owner(), file));
+        return file;
     }
 
     Segment lastSegment() {

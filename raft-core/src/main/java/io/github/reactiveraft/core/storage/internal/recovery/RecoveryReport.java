@@ -6,6 +6,7 @@ import io.github.reactiveraft.core.storage.internal.file.AtomicFile;
 import io.github.reactiveraft.core.storage.internal.file.StorageErrors;
 import io.github.reactiveraft.core.storage.internal.journal.JournalMark;
 import io.github.reactiveraft.core.storage.internal.journal.JournalReplay;
+import io.github.reactiveraft.core.storage.internal.journal.SyncedEnd;
 import io.github.reactiveraft.core.storage.internal.log.Segment;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +21,13 @@ final class RecoveryReport implements LogScan.Report {
     private @Nullable StorageException firstDamage;
     private @Nullable Torn torn;
 
+    private final SyncedEnd synced;
+
     private record Torn(Segment segment, long from, long upTo, long lastIndex) {}
+
+    RecoveryReport(SyncedEnd synced) {
+        this.synced = synced;
+    }
 
     @Override
     public void torn(Segment segment, long from, long upTo, long lastIndex) {
@@ -29,7 +36,13 @@ final class RecoveryReport implements LogScan.Report {
 
     @Override
     public void damaged(Segment segment, long offset, long byteCount, StorageException why) {
-        damaged(segment.path(), why);
+        if (synced.isCause(why)) {
+            LOG.warn("Found damage, check the device: {}", why.getMessage());
+            // Earlier damage to the log may be harmless by now.
+            firstDamage = why;
+        } else {
+            damaged(segment.path(), why);
+        }
     }
 
     void damaged(String path, StorageException why) {
