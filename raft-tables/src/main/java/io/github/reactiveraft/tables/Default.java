@@ -17,7 +17,8 @@ import java.lang.annotation.Target;
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
-@Target(ElementType.RECORD_COMPONENT)
+// Kotlin can annotate only the field, and its compiler copies that annotation to the component.
+@Target({ElementType.RECORD_COMPONENT, ElementType.FIELD})
 public @interface Default {
 
     /** The value as text, without quotes; {@code []} for a list or a set, and <code>{}</code> for a map. */

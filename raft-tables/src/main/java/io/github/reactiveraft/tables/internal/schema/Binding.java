@@ -132,8 +132,7 @@ public final class Binding {
             } else if ((scope.hides(name) || (!schema.isStored(name) && schema.isStored(Elements.owner(name))))
                     && Elements.isField(name, own)
                     && !definition.all().containsKey(name + Elements.DEFAULT)) {
-                conflicts.add(name
-                        + " is new, so stored data lacks it (make it an Optional or @Nullable, or give it a @Default)");
+                conflicts.add(name + " is new, so stored data lacks it (make it an Optional, or give it a @Default)");
             }
         });
         definition.required().stream()

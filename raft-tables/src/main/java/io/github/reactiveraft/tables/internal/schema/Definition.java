@@ -164,8 +164,7 @@ public final class Definition {
                 });
         if (isField && !all.containsKey(element + Elements.DEFAULT)) {
             throw new IllegalArgumentException(
-                    element
-                            + " is retired, so new rows will not have it: make it an Optional or @Nullable, or give it a @Default");
+                    element + " is retired, so new rows will not have it: make it an Optional, or give it a @Default");
         }
     }
 
