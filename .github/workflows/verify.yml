@@ -45,6 +45,35 @@ jobs:
       - run: mkdir -p "$HOME/.m2" && ln -s "$HOME/.m2" /root/.m2
       - run: .ci/run
 
+  readme:
+    name: README on ${{ matrix.os }}
+    if: github.event_name != 'schedule'
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 40
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [macos-latest, windows-latest]
+    defaults:
+      run:
+        shell: bash
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v6
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+      - run: ./mvnw -B -ntp -Dquick=demo package
+      - name: Start the demo
+        run: |
+          java -jar raft-examples/target/counter.jar demo &
+          trap 'kill $!' EXIT
+          curl --fail --silent --show-error --retry 60 --retry-delay 1 --retry-connrefused http://127.0.0.1:8080/ > /dev/null
+      - run: scripts/test
+
   sweep:
     name: Nightly ${{ matrix.job }}
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'

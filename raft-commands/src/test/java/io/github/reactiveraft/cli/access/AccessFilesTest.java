@@ -17,6 +17,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -179,6 +181,7 @@ class AccessFilesTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "symbolic links need a privilege")
     void filesThatMacOsAndEmacsPutBesideATokenAreNoTokens() throws IOException {
         Files.write(directory.resolve("tokens/._bob.token"), new byte[] {0, 5, 22, 7, 0, 2, 0, 0});
         Files.createSymbolicLink(directory.resolve("tokens/.#bob.token"), Path.of("root@host.4711"));

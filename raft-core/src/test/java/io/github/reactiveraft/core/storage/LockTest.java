@@ -12,6 +12,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One user a directory, in this process and in all others. */
@@ -63,6 +65,7 @@ class LockTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "symbolic links need a privilege")
     void directoryReachedByAnotherNameIsTheSame(@TempDir Path other) throws IOException {
         LogStorage first = storage();
         first.open(GoldenFiles.IDENTITY);

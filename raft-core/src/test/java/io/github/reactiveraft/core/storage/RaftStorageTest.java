@@ -24,6 +24,8 @@ import java.util.List;
 import java.util.TreeSet;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class RaftStorageTest {
@@ -45,6 +47,7 @@ class RaftStorageTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "a directory with open files cannot be moved")
     void writeThatMeetsAMovedDirectorySaysToPutItBack() throws IOException {
         Path data = directory.resolve("data");
         LogStorage storage = RaftStorage.in(data).log();

@@ -14,7 +14,6 @@ import io.github.reactiveraft.test.disk.Quiet;
 import io.github.reactiveraft.transport.rsocket.RSocketRaftTransport;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -77,10 +76,10 @@ class RealAddressesTest {
 
     @Test
     void portOnWhichNobodyListens() throws IOException {
-        try (Socket bound = new Socket()) {
-            bound.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
-
-            assertNamed(Cause.NOT_STARTED, "127.0.0.1:" + bound.getLocalPort(), "Connection refused");
+        // A connected socket keeps its port from others, and refuses connections on every system.
+        try (ServerSocket other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                Socket bound = new Socket(other.getInetAddress(), other.getLocalPort(), other.getInetAddress(), 0)) {
+            assertNamed(Cause.NOT_STARTED, "127.0.0.1:" + bound.getLocalPort(), "has never answered");
         }
     }
 

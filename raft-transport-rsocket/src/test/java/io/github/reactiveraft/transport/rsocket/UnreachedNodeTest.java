@@ -12,6 +12,7 @@ import io.github.reactiveraft.transport.rsocket.internal.wire.ClientRequest;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -22,15 +23,18 @@ import reactor.test.StepVerifier;
 /** What a client says about a node that it has not reached. */
 class UnreachedNodeTest {
 
-    /** It keeps its port from others, and refuses connections. */
+    /** It keeps its port from others, and once it is connected, it refuses connections on every system. */
     private final Socket bound = new Socket();
 
+    private ServerSocket other;
     private Endpoint node;
     private ClusterLinks links;
 
     @BeforeEach
     void start() throws IOException {
         bound.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+        other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+        bound.connect(other.getLocalSocketAddress());
         node = new Endpoint("127.0.0.1", bound.getLocalPort());
         links = new ClusterLinks(ClientSettings.of("orders").withSeeds(List.of(node)), null);
     }
@@ -39,13 +43,15 @@ class UnreachedNodeTest {
     void close() throws IOException {
         links.close().block(Peers.SOON);
         bound.close();
+        other.close();
     }
 
     @Test
     void aRefusedConnectionIsToldWithoutTheNamesOfClassesAndSystemCalls() {
         StepVerifier.create(links.connection(node))
-                .expectErrorSatisfies(
-                        failure -> assertThat(failure).hasMessageContaining("cannot be reached: Connection refused"))
+                .expectErrorSatisfies(failure -> assertThat(failure)
+                        .hasMessageFindingMatch("cannot be reached: \\S")
+                        .hasMessageNotContainingAny("Exception", "(..)", "error("))
                 .verify(Peers.SOON);
     }
 

@@ -126,7 +126,7 @@ class CounterAppTest {
         int port = freePort();
         try (ServerSocket busy = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             assertThat(execute(node("n1", port, busy.getLocalPort()))).isEqualTo(2);
-            assertOneLine("Cannot listen for HTTP on 127.0.0.1:" + busy.getLocalPort() + ": Address already in use");
+            assertOneLine("Cannot listen for HTTP on 127.0.0.1:" + busy.getLocalPort() + ": ");
         }
 
         assertThat(start(node("n1", port, 0)).httpServer().address().getPort()).isPositive();

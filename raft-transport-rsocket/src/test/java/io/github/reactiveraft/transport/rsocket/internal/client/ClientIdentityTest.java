@@ -25,8 +25,10 @@ import io.github.reactiveraft.transport.rsocket.internal.wire.ClientRequest.Oper
 import io.github.reactiveraft.transport.rsocket.internal.wire.MembersTextCodecTest;
 import io.rsocket.Payload;
 import io.rsocket.RSocket;
+import java.io.IOException;
+import java.net.BindException;
 import java.net.InetAddress;
-import java.net.UnknownHostException;
+import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -35,6 +37,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -266,7 +269,12 @@ class ClientIdentityTest {
     }
 
     @Test
-    void nameOfManyNodesDoesNotStickToOneThatWaits() throws UnknownHostException {
+    void nameOfManyNodesDoesNotStickToOneThatWaits() throws IOException {
+        try {
+            new ServerSocket(0, 1, InetAddress.getAllByName("127.0.0.2")[0]).close();
+        } catch (BindException onlyOne) {
+            Assumptions.abort("127.0.0.1 is the only loopback address, as on macOS");
+        }
         int port = Endpoint.toReach(peers.start("n4", waitingNode()).address()).port();
         peers.start(RSocketRaftTransport.listening("127.0.0.2:" + port), Peers.node("n1"), member(OWN, 1, "n1"));
         List<InetAddress> pods =

@@ -34,6 +34,7 @@ import io.rsocket.frame.decoder.PayloadDecoder;
 import io.rsocket.util.ByteBufPayload;
 import io.rsocket.util.DefaultPayload;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketException;
@@ -179,7 +180,8 @@ final class HostileConnectionTest {
             }
             assertThat(socket.getInputStream().read()).isEqualTo(-1);
         } catch (SocketException e) {
-            assertThat(e).hasMessageMatching(".*(reset|Broken pipe).*");
+            // The connection was reset. The system says so in its own language.
+            assertThat(e).isNotInstanceOf(ConnectException.class);
         }
         membersAreServed();
     }
