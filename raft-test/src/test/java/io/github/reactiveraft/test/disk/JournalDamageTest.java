@@ -295,6 +295,32 @@ class JournalDamageTest {
     }
 
     @Test
+    void entriesThatAreReadableAgainStayAvailable() {
+        JournalHost host = crashed(6);
+        JournalHost.Log log = host.logs.get(0);
+        String segment = Segment.inOrder(log.disk.names("")).get(0);
+        // One of the first entries, which the journal does not have.
+        log.disk.flip(segment, 300, 1);
+        assertThat(lostCount(host)).isOne();
+
+        log.disk.flip(segment, 300, 1);
+        host.restart(CrashDisk::kill);
+
+        assertThat(lostCount(host)).isZero();
+    }
+
+    @Test
+    void logFileThatWasCutOffGetsAllThatTheJournalHas() throws IOException {
+        JournalHost host = crashed(12);
+        JournalHost.Log log = host.logs.get(0);
+        try (DiskFile file = log.disk.open(Segment.inOrder(log.disk.names("")).get(0), false)) {
+            file.truncate(2048);
+        }
+
+        assertThat(log.newStorage().open(log.identity).lastIndex()).isEqualTo(lastIndex(log));
+    }
+
+    @Test
     void deletedMarkDoesNotHideAnUnreadableEnd() throws IOException {
         JournalHost host = crashed(6);
         int last = lastSector(host);

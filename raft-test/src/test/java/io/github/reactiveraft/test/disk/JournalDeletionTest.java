@@ -3,7 +3,9 @@ package io.github.reactiveraft.test.disk;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.spi.StorageException;
+import io.github.reactiveraft.api.spi.StorageIdentity;
 import io.github.reactiveraft.core.storage.internal.journal.JournalMark;
 import java.io.IOException;
 import java.util.stream.IntStream;
@@ -109,11 +111,21 @@ class JournalDeletionTest {
         moved.open();
         moved.close();
         host.busy();
+        CrashDisk original = moved.disk;
         moved.disk = old;
-        host.restart(CrashDisk::kill);
-        host.logs.forEach(log -> log.newStorage().open(log.identity));
+        // Its starts draw other random numbers than those of the original.
+        moved.identity = new StorageIdentity("shop", "orders", NodeId.of("n1"), moved.identity.founders(), 7, 1024);
+        for (int start = 0; start < 5; start++) {
+            host.restart(CrashDisk::kill);
+            host.logs.forEach(log -> log.newStorage().open(log.identity));
+            assertThat(host.cleanUp(true)).hasSize(1);
+        }
 
-        assertThat(host.cleanUp(true)).hasSize(1);
+        moved.disk = original;
+        host.restart(CrashDisk::kill);
+        host.logs.forEach(JournalHost.Log::open);
+        host.cleanUp(true);
+        assertThat(host.journals.names("")).isEmpty();
     }
 
     @Test

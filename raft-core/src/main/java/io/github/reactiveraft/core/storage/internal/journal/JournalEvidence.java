@@ -85,24 +85,30 @@ final class JournalEvidence {
         }
     }
 
+    /** Whether an old copy serves in place of this log's directory, as the only voter of a group can. */
+    boolean isReplacedByOldCopy(long log) {
+        return isComplete
+                && !replayed.contains(log)
+                && starts.stream().anyMatch(start -> JournalMark.isMissedBy(start, log));
+    }
+
+    boolean isReplayed(long log) {
+        return replayed.contains(log);
+    }
+
     Verdict judge(String journal, Logs logs) {
         List<Long> unseen = logs.numbers().stream()
                 .filter(log -> !replayed.contains(log) && !unreplayed.contains(log))
                 .toList();
         boolean isNeeded = named.contains(journal) || !Collections.disjoint(logs.numbers(), unreplayed);
         boolean mayLackDirectory = !unseen.isEmpty() || (!logs.areAll() && !isNeeded);
-        if (mayLackDirectory && !areGoneForGood(unseen, logs.host())) {
+
+        // A new catalog knows nothing of earlier replicas.
+        boolean isSameCatalog = logs.host() == 0 ? !starts.isEmpty() : logs.host() == host;
+        boolean areGoneForGood = isComplete && isSameCatalog;
+        if (mayLackDirectory && !areGoneForGood) {
             return Verdict.UNKNOWN;
         }
         return isNeeded ? Verdict.NEEDED : Verdict.UNNEEDED;
-    }
-
-    /** A new catalog knows nothing of earlier replicas, and a group with one voter also serves from an old copy. */
-    private boolean areGoneForGood(List<Long> unseen, long ofHost) {
-        boolean isSameCatalog = ofHost == 0 ? !starts.isEmpty() : ofHost == host;
-        return isComplete
-                && isSameCatalog
-                && unseen.stream()
-                        .noneMatch(log -> starts.stream().anyMatch(start -> JournalMark.isMissedBy(start, log)));
     }
 }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param log see {@link JournalMark#logOf}; 0 in the journal's own records
  * @param segment the number of the segment
  * @param position where the payload belongs in the segment
- * @param last see {@link EncodedFrames#last}; only a {@link JournalSummary} stores it
+ * @param last the last entry of the payload; {@link EntryId#NONE} unless this is from a {@link JournalSummary}
  */
 record JournalRecord(
         long offset,

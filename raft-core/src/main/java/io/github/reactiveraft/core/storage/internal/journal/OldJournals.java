@@ -4,6 +4,8 @@ import io.github.reactiveraft.core.storage.Disk;
 import io.github.reactiveraft.core.storage.internal.file.AtomicFile;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -67,7 +69,9 @@ final class OldJournals {
             for (String name : names) {
                 JournalEvidence.Verdict verdict = name.endsWith(AtomicFile.TEMPORARY)
                         ? JournalEvidence.Verdict.UNNEEDED
-                        : evidence.judge(name, logsOf(name));
+                        : awaitsOriginal(name, evidence)
+                                ? JournalEvidence.Verdict.UNKNOWN
+                                : evidence.judge(name, logsOf(name));
                 if (verdict == JournalEvidence.Verdict.UNNEEDED) {
                     disk.delete(name);
                 } else if (verdict == JournalEvidence.Verdict.UNKNOWN) {
@@ -80,6 +84,27 @@ final class OldJournals {
             LOG.info("Old journals stay in {} for now: {}", disk.locate(""), failure.toString());
         }
         reader.forgetScans();
+    }
+
+    /**
+     * An old copy can be recognised only during its first starts, so an empty file remembers each log that it lacks.
+     */
+    private boolean awaitsOriginal(String name, JournalEvidence evidence) throws IOException {
+        List<String> files = disk.list("");
+        boolean awaits = false;
+        for (long log : logsOf(name).numbers()) {
+            String note = "awaited-" + HexFormat.of().toHexDigits(log);
+            if (files.contains(note) && evidence.isReplayed(log)) {
+                disk.delete(note);
+            } else if (files.contains(note)) {
+                awaits = true;
+            } else if (evidence.isReplacedByOldCopy(log)) {
+                disk.open(note, true).close();
+                disk.forceDirectory("");
+                awaits = true;
+            }
+        }
+        return awaits;
     }
 
     private JournalEvidence.Logs logsOf(String name) {
@@ -95,7 +120,7 @@ final class OldJournals {
             return known;
         } catch (IOException unreadable) {
             LOG.debug("Cannot tell which logs {} serves", disk.locate(name), unreadable);
-            return new JournalEvidence.Logs(Set.of(), false, 0);
+            return new JournalEvidence.Logs(Collections.emptySet(), false, 0);
         }
     }
 

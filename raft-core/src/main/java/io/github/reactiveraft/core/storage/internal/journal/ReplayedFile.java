@@ -28,14 +28,27 @@ public final class ReplayedFile extends TolerantFile {
 
     @Override
     public int read(long position, ByteBuffer target) throws IOException {
+        if (frames.isEmpty()) {
+            return super.read(position, target);
+        }
         int start = target.position();
-        int count = super.read(position, target);
+        int count = (int) Math.max(0, Math.min(target.remaining(), size() - position));
+        int missing = count - super.read(position, target);
+        target.put(new byte[missing]);
         for (EncodedFrames each : framesIn(position, position + count)) {
             long from = Math.max(position, each.position());
             int length = (int) (Math.min(position + count, each.end()) - from);
             target.put(start + (int) (from - position), each.bytes(), (int) (from - each.position()), length);
         }
         return count;
+    }
+
+    /** A file that was cut off still gets all frames. */
+    @Override
+    public long size() throws IOException {
+        return frames.isEmpty()
+                ? super.size()
+                : Math.max(super.size(), frames.lastEntry().getValue().end());
     }
 
     /** What the journal has is readable. */

@@ -23,6 +23,15 @@ public final class FrameRun {
         this.lastIndex = firstIndex - 1;
     }
 
+    FrameRun copy() {
+        FrameRun copy = new FrameRun(segment, firstIndex);
+        copy.lastIndex = lastIndex;
+        copy.indexes = indexes.clone();
+        copy.positions = positions.clone();
+        copy.count = count;
+        return copy;
+    }
+
     public Segment segment() {
         return segment;
     }

@@ -127,6 +127,20 @@ public final class LogIndex {
         }
     }
 
+    /** An independent index of the entries after this one, which must be in the log. */
+    public LogIndex copyAfter(long index) {
+        LogIndex copy = new LogIndex();
+        copy.startBehind(baseIndex, baseTerm);
+        extents.stream()
+                .filter(extent -> extent.lastIndex() > index)
+                .forEach(extent -> copy.extents.add(extent.copy()));
+        copy.termRuns.addAll(termRuns);
+        copy.memberships.putAll(memberships);
+        copy.lastIndex = lastIndex;
+        copy.moveBase(index);
+        return copy;
+    }
+
     public List<FrameRun> extents() {
         return List.copyOf(extents);
     }

@@ -90,7 +90,7 @@ public final class LogScan {
         isSuspect = true;
     }
 
-    /** @param journaled what a journal proves about the last segment */
+    /** Reads the segments, given what a journal proves about the last one. */
     public void read(List<Segment> segments, SyncedEnd journaled) throws IOException {
         synced = journaled;
         SegmentSequence before = SegmentSequence.of(segments.get(0).header());
@@ -164,6 +164,7 @@ public final class LogScan {
             // writes.
             isDamaged = false;
         } else if (!isNext) {
+            log.strandAfter(before);
             String what = "it continues after index " + before.index() + " of term " + before.term()
                     + ", but the files before it end with index " + (log.expectedIndex() - 1)
                     + (last == null ? "" : " of term " + last.term());

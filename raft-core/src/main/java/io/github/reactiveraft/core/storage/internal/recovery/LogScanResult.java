@@ -175,6 +175,15 @@ public final class LogScanResult {
         return present;
     }
 
+    /**
+     * A segment goes on from an earlier entry, because the later ones were unreadable once. They may still be needed.
+     */
+    void strandAfter(EntryId before) {
+        if (index.contains(before) && index.lastIndex() > before.index()) {
+            earlierRuns.add(index.copyAfter(before.index()));
+        }
+    }
+
     /** Continues the log if it has this entry before the damage, or if the snapshot ends with it. */
     void reconnect(EntryId before) {
         if (isConnected) {
