@@ -31,7 +31,8 @@ class HostChaosTest {
     private static final int SWEEP_SEED_COUNT = 100;
 
     static LongStream seeds() {
-        return Stream.of(System.getProperty("hosts.seeds", "12,30,42,90002").split(",", -1))
+        return Stream.of(System.getProperty("hosts.seeds", "12,30,42,90002,27010800073")
+                        .split(",", -1))
                 .map(range -> range.split("-", 2))
                 .flatMapToLong(
                         ends -> LongStream.rangeClosed(Long.parseLong(ends[0]), Long.parseLong(ends[ends.length - 1])));

@@ -94,9 +94,10 @@ public final class Reporter {
     }
 
     Mono<List<MemberReport>> ofAllMembers() {
-        if (isOfCatalog && diagnosis.diagnose(publisher.status()).cause() == Diagnosis.Cause.REMOVED) {
-            return Mono.error(new RaftException.Unavailable(
-                    group.self() + " was removed, so its list of hosts may be outdated: ask another host"));
+        Diagnosis.Cause cause = diagnosis.diagnose(publisher.status()).cause();
+        if (isOfCatalog && (cause == Diagnosis.Cause.REMOVED || cause == Diagnosis.Cause.NOT_ADDED)) {
+            return Mono.error(new RaftException.Unavailable(group.self()
+                    + " was removed or waits to be added, so its list of hosts may be outdated: ask another host"));
         }
         return Flux.fromIterable(peers.members())
                 .flatMap(Reporter::ask, Membership.MAX_MEMBERS)
