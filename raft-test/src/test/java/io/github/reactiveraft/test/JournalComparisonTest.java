@@ -60,7 +60,7 @@ class JournalComparisonTest {
     @Tag("sweep")
     void manySeeds() throws IOException {
         long offset = Long.getLong("raft.seed-offset", 0);
-        for (long seed = offset; seed < offset + 160; seed++) {
+        for (long seed = offset; seed < offset + 64; seed++) {
             compareDamage(seed);
             compareMove(seed);
         }

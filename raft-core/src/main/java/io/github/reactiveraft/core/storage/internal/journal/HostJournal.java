@@ -176,7 +176,7 @@ public final class HostJournal {
         };
     }
 
-    /** Closes the journal after all logs are closed. It leaves no file unless a log has failed. */
+    /** Closes the journal after all logs are closed. It leaves only the files that a log may still need. */
     public Mono<Void> close() {
         return Mono.create(sink -> thread.execute(() -> {
             try {

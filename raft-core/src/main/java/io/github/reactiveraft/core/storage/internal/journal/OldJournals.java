@@ -3,6 +3,7 @@ package io.github.reactiveraft.core.storage.internal.journal;
 import io.github.reactiveraft.core.storage.Disk;
 import io.github.reactiveraft.core.storage.internal.file.AtomicFile;
 import java.io.IOException;
+import java.nio.file.DirectoryIteratorException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HexFormat;
@@ -67,11 +68,7 @@ final class OldJournals {
                     new JournalEvidence(names.isEmpty() ? List.of() : storage.replicaDirectories(), host, doAllServe);
             List<String> unknown = new ArrayList<>();
             for (String name : names) {
-                JournalEvidence.Verdict verdict = name.endsWith(AtomicFile.TEMPORARY)
-                        ? JournalEvidence.Verdict.UNNEEDED
-                        : awaitsOriginal(name, evidence)
-                                ? JournalEvidence.Verdict.UNKNOWN
-                                : evidence.judge(name, logsOf(name));
+                JournalEvidence.Verdict verdict = judge(name, evidence);
                 if (verdict == JournalEvidence.Verdict.UNNEEDED) {
                     disk.delete(name);
                 } else if (verdict == JournalEvidence.Verdict.UNKNOWN) {
@@ -79,11 +76,18 @@ final class OldJournals {
                 }
             }
             kept = new KeptJournals(List.copyOf(unknown), doAllServe);
-        } catch (IOException failure) {
+        } catch (IOException | DirectoryIteratorException failure) {
             mayExist = true;
             LOG.info("Old journals stay in {} for now: {}", disk.locate(""), failure.toString());
         }
         reader.forgetScans();
+    }
+
+    private JournalEvidence.Verdict judge(String name, JournalEvidence evidence) throws IOException {
+        if (name.endsWith(AtomicFile.TEMPORARY)) {
+            return JournalEvidence.Verdict.UNNEEDED;
+        }
+        return awaitsOriginal(name, evidence) ? JournalEvidence.Verdict.UNKNOWN : evidence.judge(name, logsOf(name));
     }
 
     /**

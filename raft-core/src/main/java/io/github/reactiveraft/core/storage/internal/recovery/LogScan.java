@@ -160,8 +160,7 @@ public final class LogScan {
         boolean isNext =
                 last == null ? isLossUnknown || log.expectedIndex() == header.firstIndex() : last.equals(before);
         if (!isNext && !log.isConnected() && log.index().lastEntry().equals(before)) {
-            // An earlier start has found the damage, and has gone on from before it. It says nothing about later
-            // writes.
+            // An earlier start has gone on from before this damage, which says nothing about later writes.
             isDamaged = false;
         } else if (!isNext) {
             log.strandAfter(before);
