@@ -47,7 +47,7 @@ final class LocalProblems {
             add(
                     Cause.LOG_DAMAGED,
                     "lost entries by damage, which nobody has sent again yet",
-                    "keep all members running, and check the disk of %s. If all run and none leads, see 'Damaged data' in docs/operate/troubleshooting.md");
+                    "keep all members running, and check the disk of %s; if all run and none leads, see 'Damaged data' in docs/operate/troubleshooting.md");
         }
         Duration stall = facts.stall();
         if (stall != null && blocked == null) {
