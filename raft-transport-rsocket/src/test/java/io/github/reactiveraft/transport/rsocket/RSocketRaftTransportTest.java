@@ -96,7 +96,7 @@ final class RSocketRaftTransportTest {
                 .expectErrorSatisfies(error -> assertThat(error)
                         .isInstanceOf(RaftException.Fatal.class)
                         .hasMessageStartingWith("Cannot listen on " + first.address())
-                        .hasMessageContaining("in use")
+                        .hasMessageContaining("Free the port")
                         .message()
                         .doesNotContain("\n"))
                 .verify(Peers.SOON);

@@ -140,7 +140,7 @@ class CounterAppTest {
             assertThat(err.toString().lines())
                     .singleElement()
                     .asString()
-                    .contains("127.0.0.1:" + busy.getLocalPort(), "in use");
+                    .contains("127.0.0.1:" + busy.getLocalPort(), "Free the port");
         }
     }
 

@@ -376,7 +376,7 @@ class CounterDoorTest {
     void busyPortFailsTheOpeningAndNothingElse() {
         StepVerifier.create(new CounterDoor("127.0.0.1", server.address().getPort(), HttpLimits.defaults())
                         .open(node, node.cluster()))
-                .expectErrorSatisfies(failure -> assertThat(failure).hasStackTraceContaining("in use"))
+                .expectErrorSatisfies(failure -> assertThat(failure).hasStackTraceContaining("Failed to bind"))
                 .verify(TIMEOUT);
     }
 }
