@@ -321,6 +321,14 @@ class JournalDamageTest {
     }
 
     @Test
+    void readOfARunningLogThatFailsOnceIsReported() {
+        JournalHost.Log log = new JournalHost(1).busy().logs.get(0);
+        log.disk.failRead();
+
+        assertThatThrownBy(() -> log.storage().read(1, 100)).hasRootCauseMessage("Input/output error");
+    }
+
+    @Test
     void deletedMarkDoesNotHideAnUnreadableEnd() throws IOException {
         JournalHost host = crashed(6);
         int last = lastSector(host);

@@ -26,6 +26,7 @@ public class TolerantFile extends ForwardingFile {
     private final NavigableSet<Long> unreadable = new TreeSet<>();
 
     private boolean hasBadSectors;
+    private boolean isStrict;
 
     public TolerantFile(DiskFile file, String path) {
         super(file);
@@ -49,6 +50,11 @@ public class TolerantFile extends ForwardingFile {
         return hasBadSectors;
     }
 
+    /** From now on, a read that fails although no sector is bad is not made good by its repetition. */
+    public void reportTransientFailures() {
+        isStrict = true;
+    }
+
     protected final boolean touchesBadSector(long from, long before) {
         return hasBadSectors && !unreadable.subSet(startOfSector(from), before).isEmpty();
     }
@@ -62,7 +68,11 @@ public class TolerantFile extends ForwardingFile {
         try {
             return super.read(position, target);
         } catch (IOException somewhere) {
-            return readBySector(position, target.position(start));
+            int count = readBySector(position, target.position(start));
+            if (isStrict && !touchesBadSector(position, position + count)) {
+                throw somewhere;
+            }
+            return count;
         }
     }
 

@@ -58,6 +58,7 @@ public final class LogReader {
         int left = maxBytes;
         // The file may have been written since the last call, so old buffer contents are invalid.
         buffer.reset(extent.segment());
+        extent.segment().file().reportTransientFailures();
         long position = extent.positionBefore(next);
         while (next <= extent.lastIndex()) {
             Frame frame = frameAt(position);
