@@ -85,6 +85,18 @@ class JournalDeletionTest {
     }
 
     @Test
+    void journalThatCannotBeReadIsKept() {
+        host.restart(CrashDisk::kill);
+        host.logs.forEach(log -> log.disk = new CrashDisk());
+        host.logs.forEach(log -> log.newStorage().open(log.identity));
+        IntStream.range(0, JournalHost.JOURNAL_BYTES / CrashDisk.SECTOR_BYTES)
+                .forEach(sector -> host.journals.breakSector(journal, sector));
+        host.restart(CrashDisk::kill).belongTo(2);
+
+        assertThat(host.cleanUp(true)).containsExactly(host.journals.locate(journal));
+    }
+
+    @Test
     void journalOfAReplacedReplicaIsDeleted() {
         moved.disk.moved(true);
         host.restart(CrashDisk::kill);

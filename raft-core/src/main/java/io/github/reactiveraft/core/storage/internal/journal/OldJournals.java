@@ -5,7 +5,6 @@ import io.github.reactiveraft.core.storage.internal.file.AtomicFile;
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -83,11 +82,18 @@ final class OldJournals {
         reader.forgetScans();
     }
 
-    private JournalEvidence.Verdict judge(String name, JournalEvidence evidence) throws IOException {
+    private JournalEvidence.Verdict judge(String name, JournalEvidence evidence) {
         if (name.endsWith(AtomicFile.TEMPORARY)) {
             return JournalEvidence.Verdict.UNNEEDED;
         }
-        return awaitsOriginal(name, evidence) ? JournalEvidence.Verdict.UNKNOWN : evidence.judge(name, logsOf(name));
+        try {
+            return awaitsOriginal(name, evidence)
+                    ? JournalEvidence.Verdict.UNKNOWN
+                    : evidence.judge(name, logsOf(name));
+        } catch (IOException failure) {
+            LOG.info("{} stays for now: {}", disk.locate(name), failure.toString());
+            return JournalEvidence.Verdict.UNKNOWN;
+        }
     }
 
     /**
@@ -111,21 +117,16 @@ final class OldJournals {
         return awaits;
     }
 
-    private JournalEvidence.Logs logsOf(String name) {
+    private JournalEvidence.Logs logsOf(String name) throws IOException {
         JournalEvidence.Logs known = logs.get(name);
         if (known != null) {
             return known;
         }
-        try {
-            JournalScan scan = reader.scan(name);
+        JournalScan scan = reader.scan(name);
 
-            known = new JournalEvidence.Logs(scan.logs(), scan.namesAllLogs(storage.journalBytes()), scan.host());
-            logs.put(name, known);
-            return known;
-        } catch (IOException unreadable) {
-            LOG.debug("Cannot tell which logs {} serves", disk.locate(name), unreadable);
-            return new JournalEvidence.Logs(Collections.emptySet(), false, 0);
-        }
+        known = new JournalEvidence.Logs(scan.logs(), scan.namesAllLogs(storage.journalBytes()), scan.host());
+        logs.put(name, known);
+        return known;
     }
 
     /** Another process may use the directory from now on. */
