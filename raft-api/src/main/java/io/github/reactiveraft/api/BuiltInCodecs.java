@@ -91,6 +91,16 @@ final class BuiltInCodecs {
         return copy;
     }
 
+    record Combined<C, Q, R>(Codec<C> commandCodec, Codec<Q> queryCodec, Codec<R> resultCodec)
+            implements Codecs<C, Q, R> {
+
+        Combined {
+            Objects.requireNonNull(commandCodec, "commands");
+            Objects.requireNonNull(queryCodec, "queries");
+            Objects.requireNonNull(resultCodec, "results");
+        }
+    }
+
     record FunctionCodec<T>(Function<T, byte[]> encoder, Function<ByteBuffer, T> decoder) implements Codec<T> {
 
         FunctionCodec {

@@ -14,6 +14,11 @@ public interface Codecs<C, Q, R> {
     /** The maximum length of a topic, in chars; see {@link #topicOf}. */
     int MAX_TOPIC_LENGTH = 2_048;
 
+    /** Combines the codecs of commands, queries and results. */
+    static <C, Q, R> Codecs<C, Q, R> of(Codec<C> commands, Codec<Q> queries, Codec<R> results) {
+        return new BuiltInCodecs.Combined<>(commands, queries, results);
+    }
+
     /** Encodes commands for the log and the network. */
     Codec<C> commandCodec();
 

@@ -11,7 +11,8 @@ import reactor.core.publisher.Mono;
  * The application's state, and the code that changes and reads it. Every replica applies the same commands in the same
  * order, so all replicas have the same state, provided that {@link #apply} is deterministic.
  *
- * <p>To get started, implement only these seven methods:
+ * <p>For a state of up to a few megabytes, extend {@link SimpleStateMachine}, or declare a {@code RecordMachine} with
+ * {@code raft-tables}. Otherwise implement these seven methods:
  *
  * <ul>
  *   <li>{@link #apply} executes a command, which changes the state.
