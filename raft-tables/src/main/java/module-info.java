@@ -10,6 +10,8 @@
  *   <li>{@link io.github.reactiveraft.tables.ServiceClient} submits commands, runs queries and follows changes.
  *   <li>{@link io.github.reactiveraft.tables.Refusal} is what a handler throws to refuse a request.
  * </ul>
+ *
+ * <p>For a state machine whose state is one record, see {@link io.github.reactiveraft.tables.RecordMachine}.
  */
 @SuppressWarnings("module")
 open module io.github.reactiveraft.tables {

@@ -1,7 +1,7 @@
 package io.github.reactiveraft.tables;
 
 /**
- * A record that asks a {@link Service} to change its tables.
+ * A record that asks a {@link Service} to change its tables, or a {@link RecordMachine} to change its state.
  *
  * @param <R> the result, or {@link Void}
  */

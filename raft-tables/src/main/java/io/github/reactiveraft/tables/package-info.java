@@ -1,5 +1,6 @@
 /**
- * Services of typed commands and queries over tables. Begin with {@link io.github.reactiveraft.tables.Service}.
+ * Services of typed commands and queries over tables. Begin with {@link io.github.reactiveraft.tables.Service}, or with
+ * {@link io.github.reactiveraft.tables.RecordMachine} for a state machine whose state is one record.
  *
  * <p>The documentation uses these terms, in addition to those of the package {@code io.github.reactiveraft.api}:
  *

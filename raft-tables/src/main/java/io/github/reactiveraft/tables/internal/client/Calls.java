@@ -64,14 +64,7 @@ public final class Calls {
         JsonType type = Signature.of(command.getClass()).result();
         AtomicReference<Mono<R>> withKey = new AtomicReference<>();
         return busy.command(command, send(message, new AtomicReference<>(raft.submit(message))))
-                .<R>handle((outcome, sink) -> {
-                    try {
-                        Calls.<R>emit(outcome, type, sink);
-                    } catch (InvalidValueException unreadable) {
-                        sink.error(new RaftException.ResultLost(
-                                "Done, but the result is unreadable: " + unreadable.getMessage(), unreadable));
-                    }
-                })
+                .<R>handle((outcome, sink) -> emitResult(outcome, type, sink))
                 .onErrorResume(failure -> key == null
                                 && failure instanceof Refusal refusal
                                 && refusal.reason(Refusal.QuotaExceeded.class).isPresent()
@@ -129,13 +122,25 @@ public final class Calls {
     }
 
     <R> Mono<R> read(Query<?> query, @Nullable JsonType type, ReadMode mode) {
-        return busy.query(query, raft.read(Signature.message(query), mode)).handle((outcome, sink) -> {
-            try {
-                Calls.<R>emit(outcome, type, sink);
-            } catch (InvalidValueException unreadable) {
-                sink.error(unreadable(unreadable));
-            }
-        });
+        return busy.query(query, raft.read(Signature.message(query), mode))
+                .handle((outcome, sink) -> emitAnswer(outcome, type, sink));
+    }
+
+    static <R> void emitResult(ServiceMessage outcome, @Nullable JsonType type, SynchronousSink<R> sink) {
+        try {
+            emit(outcome, type, sink);
+        } catch (InvalidValueException unreadable) {
+            sink.error(new RaftException.ResultLost(
+                    "Done, but the result is unreadable: " + unreadable.getMessage(), unreadable));
+        }
+    }
+
+    static <R> void emitAnswer(ServiceMessage outcome, @Nullable JsonType type, SynchronousSink<R> sink) {
+        try {
+            emit(outcome, type, sink);
+        } catch (InvalidValueException unreadable) {
+            sink.error(unreadable(unreadable));
+        }
     }
 
     @SuppressWarnings("unchecked") // The type is the one that the record names.
@@ -148,12 +153,12 @@ public final class Calls {
 
     static RaftException unreadable(InvalidValueException cause) {
         return new RaftException.Rejected(
-                "The service's data does not fit the records of this client, which may be too old: "
+                "The cluster's data does not fit the records of this client, which may be too old: "
                         + cause.getMessage(),
                 cause);
     }
 
-    private static Throwable typed(Throwable failure) {
+    static Throwable typed(Throwable failure) {
         String message = String.valueOf(failure.getMessage());
         return failure.getClass() == RaftException.Rejected.class && message.endsWith(Outcomes.NOT_YET_TEXT)
                 ? new RaftException.NewerVersion(message)

@@ -26,6 +26,14 @@ final class CollectionType extends JsonType {
         this.isSet = isSet;
     }
 
+    JsonType element() {
+        return element;
+    }
+
+    boolean isSet() {
+        return isSet;
+    }
+
     @Override
     void writeValue(Object value, JsonGenerator out, Scope scope) {
         out.writeStartArray();

@@ -50,6 +50,11 @@ public final class InvalidValueException extends IllegalArgumentException {
         return this;
     }
 
+    /** The way to the place, such as {@code Seat.extras[2]}. */
+    public String path() {
+        return path;
+    }
+
     public Kind kind() {
         return kind;
     }

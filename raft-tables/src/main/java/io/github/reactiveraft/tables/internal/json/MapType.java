@@ -3,6 +3,7 @@ package io.github.reactiveraft.tables.internal.json;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -28,15 +29,20 @@ final class MapType extends JsonType {
         this.values = values;
     }
 
+    TextualType keys() {
+        return keys;
+    }
+
+    JsonType values() {
+        return values;
+    }
+
     @Override
     void writeValue(Object value, JsonGenerator out, Scope scope) {
-        SortedMap<byte[], Map.Entry<?, ?>> sorted = new TreeMap<>(Arrays::compareUnsigned);
-        for (Map.Entry<?, ?> entry : ((Map<?, ?>) value).entrySet()) {
-            byte[] json = Json.write(alone -> keys.write(entry.getKey(), alone, scope.showing(null)));
-            sorted.put(CollectionType.sortKey(keys, entry.getKey(), json), entry);
-        }
+        Collection<? extends Map.Entry<?, ?>> entries =
+                value instanceof FrozenMap<?, ?> frozen ? frozen.entrySet() : sorted((Map<?, ?>) value, scope);
         out.writeStartObject();
-        for (Map.Entry<?, ?> entry : sorted.values()) {
+        for (Map.Entry<?, ?> entry : entries) {
             String name = limited(keys.format(entry.getKey(), scope));
             Scope inner = scope.forPart(value, entry.getKey());
             if (inner == null || scope.hidesKey(name)) {
@@ -50,6 +56,15 @@ final class MapType extends JsonType {
             }
         }
         out.writeEndObject();
+    }
+
+    private Collection<Map.Entry<?, ?>> sorted(Map<?, ?> map, Scope scope) {
+        SortedMap<byte[], Map.Entry<?, ?>> sorted = new TreeMap<>(Arrays::compareUnsigned);
+        for (Map.Entry<?, ?> entry : map.entrySet()) {
+            byte[] json = Json.write(alone -> keys.write(entry.getKey(), alone, scope.showing(null)));
+            sorted.put(CollectionType.sortKey(keys, entry.getKey(), json), entry);
+        }
+        return sorted.values();
     }
 
     @Override
@@ -76,7 +91,7 @@ final class MapType extends JsonType {
     }
 
     /** The parser refuses longer names, and some versions of it refuse or change half of a surrogate pair. */
-    private static String limited(String name) {
+    static String limited(String name) {
         if (name.length() > Json.MAX_NAME_LENGTH || !UTF_8.newEncoder().canEncode(name)) {
             throw new InvalidValueException(
                     "the key of a map must be valid Unicode of at most " + Json.MAX_NAME_LENGTH + " chars");

@@ -276,7 +276,7 @@ final class Scalars {
         }
 
         private boolean isWrittenExactly(Scope scope) {
-            return (type == Double.class || type == Float.class) && scope.equals(Scope.CANONICAL);
+            return (type == Double.class || type == Float.class) && scope.hides(Scope.DECIMAL_FLOATS);
         }
 
         @Override

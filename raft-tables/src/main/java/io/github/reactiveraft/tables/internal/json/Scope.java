@@ -43,7 +43,10 @@ public record Scope(
     public static final Scope STRICT = new Scope(Set.of(), true);
 
     /** For a hash of a value, which must not depend on how a version of Jackson writes floating-point numbers. */
-    public static final Scope CANONICAL = new Scope(Set.of("decimal floating point"), false);
+    public static final Scope CANONICAL = new Scope(Set.of(Scope.DECIMAL_FLOATS), false);
+
+    /** If this is hidden, floating-point numbers are written in hexadecimal, which every reader accepts. */
+    public static final String DECIMAL_FLOATS = "decimal floating point";
 
     public Scope(Set<String> hidden, boolean isStrict) {
         this(hidden, isStrict, Form.ANY, Map.of());

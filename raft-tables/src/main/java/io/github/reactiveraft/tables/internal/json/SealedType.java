@@ -29,10 +29,16 @@ final class SealedType extends JsonType {
         return Objects.requireNonNull(byName.get(name));
     }
 
-    @Override
-    void writeValue(Object value, JsonGenerator out, Scope scope) {
+    /** Throws if the value's record is not in force. */
+    RecordType subtypeOf(Object value, Scope scope) {
         RecordType subtype = Objects.requireNonNull(byClass.get(type.cast(value).getClass()));
         requireInForce(subtype, scope);
+        return subtype;
+    }
+
+    @Override
+    void writeValue(Object value, JsonGenerator out, Scope scope) {
+        RecordType subtype = subtypeOf(value, scope);
         out.writeStartObject();
         out.writeName(subtype.name());
         subtype.write(value, out, scope);

@@ -185,7 +185,7 @@ class PackagesTest {
     /** Applications find these beside what they are made of, in packages below. */
     private static final DescribedPredicate<JavaClass> ENTRIES = nameMatching(PROJECT
                     + "\\.(core\\.(runtime\\.RunningNode|storage\\.(RaftStorage|MemoryStorage|LostMajority))"
-                    + "|tables\\.(Service|ServiceBuilder|ServiceClient)"
+                    + "|tables\\.(Service|ServiceBuilder|ServiceClient|Record(Machine|MachineBuilder|Client)|Immutables|JsonCodec)"
                     + "|transport\\.rsocket\\.(RSocketRaft(Transport|Client)|Tls|SecurityStatus))(\\$.*)?")
             .forSubtype();
 

@@ -1,0 +1,183 @@
+package io.github.reactiveraft.tables.internal.records;
+
+import io.github.reactiveraft.api.ApplyContext;
+import io.github.reactiveraft.api.Codecs;
+import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.SimpleStateMachine;
+import io.github.reactiveraft.api.StateMachine;
+import io.github.reactiveraft.api.Wakeup;
+import io.github.reactiveraft.tables.Command;
+import io.github.reactiveraft.tables.Query;
+import io.github.reactiveraft.tables.Refusal;
+import io.github.reactiveraft.tables.ServiceMessage;
+import io.github.reactiveraft.tables.internal.json.InvalidValueException;
+import io.github.reactiveraft.tables.internal.json.Json;
+import io.github.reactiveraft.tables.internal.json.RecordType;
+import io.github.reactiveraft.tables.internal.json.Scope;
+import io.github.reactiveraft.tables.internal.protocol.JsonMessage;
+import io.github.reactiveraft.tables.internal.protocol.Outcomes;
+import io.github.reactiveraft.tables.internal.protocol.Signature;
+import io.github.reactiveraft.tables.internal.records.RecordDefinition.Handler;
+import io.github.reactiveraft.tables.internal.records.StateCodec.State;
+import java.nio.ByteBuffer;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** One replica of a {@code RecordMachine}. It passes requests to their handlers, and keeps the schema in force. */
+public final class RecordStateMachine<S> extends SimpleStateMachine<State<S>, Command<?>, Query<?>, ServiceMessage> {
+
+    private static final ServiceMessage DONE = Outcomes.result(Json.utf8("null"));
+
+    private final transient Release<S> release;
+
+    /** What all replicas of one release share. */
+    private record Release<S>(
+            RecordDefinition<S> definition,
+            StateCodec<S> states,
+            RequestCodec<Command<?>> commands,
+            RequestCodec<Query<?>> queries,
+            OwnCommand.Start start,
+            OwnCommand.Upgrade upgrade) {}
+
+    private RecordStateMachine(Release<S> release) {
+        super(
+                release.states().initial(),
+                release.states(),
+                Codecs.of(
+                        release.commands(),
+                        release.queries(),
+                        ServiceMessage.codecs().resultCodec()));
+        this.release = release;
+    }
+
+    /** Makes replicas. Throws {@link IllegalArgumentException} if the definition cannot be stored. */
+    public static <S> Supplier<StateMachine<Command<?>, Query<?>, ServiceMessage>> factory(
+            RecordDefinition<S> definition) {
+        StateCodec<S> states = new StateCodec<>(definition);
+        State<S> first = states.next(states.initial(), states.initial().value());
+        Stream<Signature> own =
+                Stream.of(OwnCommand.Start.class, OwnCommand.Upgrade.class).map(Signature::of);
+        Release<S> release = new Release<>(
+                definition,
+                states,
+                new RequestCodec<>(
+                        Command.class,
+                        Stream.concat(signatures(definition.commands()), own).toList()),
+                new RequestCodec<>(Query.class, signatures(definition.queries()).toList()),
+                new OwnCommand.Start(Json.text(states.encode(first))),
+                new OwnCommand.Upgrade(first.schema().elements()));
+        return () -> new RecordStateMachine<>(release);
+    }
+
+    private static Stream<Signature> signatures(Map<String, ? extends Handler<?>> handlers) {
+        return handlers.values().stream().map(Handler::signature);
+    }
+
+    @Override
+    public ServiceMessage apply(Command<?> request, ApplyContext<ServiceMessage> context) {
+        Object command = RequestCodec.recordOf(request);
+        if (command instanceof OwnCommand.Start start) {
+            // Each new leader submits it until it is applied, so it may come twice.
+            if (!state().isStarted()) {
+                update(release.states().decode(ByteBuffer.wrap(Json.utf8(start.snapshot()))));
+            }
+            return DONE;
+        }
+        if (command instanceof OwnCommand.Upgrade upgrade) {
+            update(release.states().upgraded(state(), upgrade.schema()));
+            return DONE;
+        }
+        CommandRun.Done<S> done = new CommandRun<>(release.definition(), release.states(), state(), context)
+                .run(handlerOf(command, release.definition().commands()), command);
+        update(done.state());
+        return done.outcome();
+    }
+
+    @Override
+    public ServiceMessage query(Query<?> request) {
+        Object query = RequestCodec.recordOf(request);
+        Handler<S> handler = handlerOf(query, release.definition().queries());
+        try {
+            Object answer = handler.code().apply(query, state().value());
+            return Outcomes.result(handler.signature().encodeResult(answer, Scope.LENIENT));
+        } catch (Refusal refusal) {
+            return Outcomes.refused(refusal);
+        }
+    }
+
+    private static <T> Handler<T> handlerOf(Object request, Map<String, Handler<T>> handlers) {
+        Handler<T> handler = handlers.get(Signature.of(request.getClass()).name());
+        if (handler == null) {
+            throw new IllegalArgumentException(
+                    "This release declares no " + request.getClass().getName());
+        }
+        return handler;
+    }
+
+    /** Lets into the log only what every member can read. The schema only grows, so that stays true. */
+    @Override
+    public void validate(Command<?> request) {
+        Object command = RequestCodec.recordOf(request);
+        State<S> state = state();
+        if (command instanceof OwnCommand) {
+            throw new IllegalArgumentException("Only the leader submits this command");
+        } else if (!state.isStarted()) {
+            throw new RaftException.Unavailable("The new cluster is storing its schema: try again in a moment");
+        } else if (state.schema().isComplete()) {
+            return;
+        }
+        try {
+            Scope scope = state.schema().scope();
+            scope.require(elementOf(command));
+            release.commands().read(release.commands().encode(request), scope);
+        } catch (InvalidValueException hidden) {
+            throw new RaftException.NewerVersion(hidden.getMessage() + Outcomes.NOT_YET_TEXT);
+        }
+    }
+
+    private static String elementOf(Object command) {
+        return RecordDefinition.COMMAND + Signature.of(command.getClass()).name();
+    }
+
+    @Override
+    public Optional<Command<?>> upgradeCommand() {
+        return state().schema().isComplete() || release.definition().holdsUpgrade()
+                ? Optional.empty()
+                : Optional.of(release.upgrade());
+    }
+
+    @Override
+    public Optional<Wakeup<Command<?>>> nextWakeup() {
+        State<S> state = state();
+        if (!state.isStarted()) {
+            return Optional.of(new Wakeup<>(Instant.EPOCH, release.start()));
+        }
+        return Optional.ofNullable(release.definition().timer())
+                .flatMap(timer -> inForce(timer.command(), state.schema())
+                        .flatMap(command -> timer.due().apply(state.value()).map(at -> new Wakeup<>(at, command))));
+    }
+
+    /** A wakeup is not validated, so it must leave out what older members cannot read. Empty if it has to wait. */
+    private static Optional<Command<?>> inForce(Command<?> command, RecordSchema schema) {
+        if (schema.isComplete()) {
+            return Optional.of(command);
+        }
+        RecordType type = Signature.of(command.getClass()).request();
+        try {
+            schema.scope().require(elementOf(command));
+            byte[] json = type.encode(command, schema.scope());
+            return Optional.of(
+                    new RequestCodec.Verbatim(type.decode(json), new JsonMessage(Json.tagged(type.name(), json))));
+        } catch (InvalidValueException hidden) {
+            return Optional.empty();
+        }
+    }
+
+    @Override
+    public String toString() {
+        return "the RecordMachine of " + release.definition().stateClass().getName();
+    }
+}
