@@ -29,6 +29,7 @@ public final class RaftClusterSpec {
     private StorageSettings disks = StorageSettings.defaults().withSegmentBytes(SEGMENT_BYTES);
     private SnapshotPolicy snapshots = SnapshotPolicy.defaults();
     private Consumer<RaftSettings.Spec> settings = spec -> {};
+    private boolean checksSnapshots;
 
     RaftClusterSpec() {}
 
@@ -121,6 +122,21 @@ public final class RaftClusterSpec {
     }
 
     /**
+     * Fails the test if the state machine's snapshots are wrong, however short the test is. At its end, the commands of
+     * the test are applied again to new state machines, which pass through snapshots. That finds a snapshot that is
+     * empty, leaves out a field, or shows later commands, and a {@code restore} that keeps a part of the former state.
+     * Declare a field {@code transient} if it is no part of the state, such as a cache.
+     *
+     * <p>Without this option, a wrong snapshot may only log a warning. The check runs in
+     * {@link SimulatedCluster#check}, which {@link RaftClusters} calls for you. It skips services, and a
+     * {@code FileStateMachine}, for which there is the {@code StateMachineContract}.
+     */
+    public RaftClusterSpec checkSnapshots() {
+        this.checksSnapshots = true;
+        return this;
+    }
+
+    /**
      * Changes the settings of every node. The names of the cluster and the node, and the members, are already set.
      * Unless you change it here, nodes compare digests of their state every 20 entries.
      */
@@ -135,6 +151,10 @@ public final class RaftClusterSpec {
 
     String reproduction() {
         return reproduction.isEmpty() ? "spec -> spec.seed(" + seed + ")" : reproduction;
+    }
+
+    boolean checksSnapshots() {
+        return checksSnapshots;
     }
 
     boolean hasDisks() {

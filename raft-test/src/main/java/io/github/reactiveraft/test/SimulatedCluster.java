@@ -7,6 +7,8 @@ import io.github.reactiveraft.test.sim.NetworkModel;
 import io.github.reactiveraft.test.sim.SimMachines;
 import java.time.Duration;
 import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import reactor.core.Disposable;
 import reactor.core.Disposables;
 import reactor.core.publisher.Flux;
@@ -19,11 +21,14 @@ import reactor.core.scheduler.Scheduler;
  */
 public abstract class SimulatedCluster {
 
+    private static final Logger LOG = LoggerFactory.getLogger(SimulatedCluster.class);
+
     final List<MachineFaults> machines;
     final ClusterRun run;
     final TimeDriver driver;
     private final SimMachines cluster;
     private final Chaos chaos;
+    private final boolean checksSnapshots;
 
     SimulatedCluster(SimMachines cluster, RaftClusterSpec spec) {
         this.cluster = cluster;
@@ -33,6 +38,7 @@ public abstract class SimulatedCluster {
         this.run = new ClusterRun(cluster, spec.reproduction());
         this.driver = new TimeDriver(run, spec.limit());
         this.chaos = new Chaos(this, cluster.simulation().random("chaos"), spec.hasDisks());
+        this.checksSnapshots = spec.checksSnapshots();
     }
 
     /**
@@ -170,12 +176,19 @@ public abstract class SimulatedCluster {
     }
 
     /**
-     * Fails if the run has failed or any replicas differ. {@link RaftClusterExtension} calls this after every test.
+     * Fails if the run has failed, any replicas differ, or {@link RaftClusterSpec#checkSnapshots snapshots are wrong}.
+     * {@link RaftClusterExtension} calls this after every test.
      *
      * @throws AssertionError if the run has failed
      */
     public void check() {
         run.check();
+        cluster.findWrongSnapshot(checksSnapshots).ifPresent(mistake -> {
+            if (checksSnapshots) {
+                throw run.failure(mistake);
+            }
+            LOG.warn("{} To make this fail the test, add spec.checkSnapshots().", mistake);
+        });
     }
 
     /** Cuts these machines off from all others, but not from each other. */

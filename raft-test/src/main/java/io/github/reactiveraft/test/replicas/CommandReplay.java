@@ -88,7 +88,7 @@ final class CommandReplay<C, Q, R> {
                 .orElse(fresh);
     }
 
-    private List<Output> outputs(StateMachine<C, Q, R> machine, ComparisonPoint point, Applied<R> applied) {
+    static <R> List<Output> outputs(StateMachine<?, ?, R> machine, ComparisonPoint point, Applied<R> applied) {
         List<Output> outputs = new ArrayList<>();
         @Nullable R result = applied.result();
         outputs.add(Output.of(point.name(ComparedMachine.RESULT), machine.resultCodec(), result));

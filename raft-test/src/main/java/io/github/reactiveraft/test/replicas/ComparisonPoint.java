@@ -74,6 +74,10 @@ final class ComparisonPoint {
         return index;
     }
 
+    int commandLength() {
+        return command.length();
+    }
+
     /** The command version that was in force. */
     int version() {
         return version;

@@ -2,6 +2,7 @@ package io.github.reactiveraft.test.replicas;
 
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -155,6 +156,9 @@ final class DeepComparison {
             return null;
         }
         for (Field field : fields.get()) {
+            if (Modifier.isTransient(field.getModifiers())) {
+                continue;
+            }
             String name = path.isEmpty() ? field.getName() : path + "." + field.getName();
             Difference difference = compare(name, PrivateFields.value(field, left), PrivateFields.value(field, right));
             if (difference != null) {

@@ -127,6 +127,13 @@ public final class Mistake {
                 + ". Clear the whole state before you read the snapshot.";
     }
 
+    /** A state machine that has restored an earlier snapshot of its own differs from one that never went further. */
+    static String keptOrForgotten(Class<?> machine, Optional<Difference> part) {
+        return LIKELY + "restore() does not replace "
+                + field(part, "at the snapshot", "after later commands and a restore of that snapshot")
+                + ". Write it in " + simple(machine) + ".snapshot(), and set or clear it in restore().";
+    }
+
     /** A query left something behind. */
     public static String changedByQueries(Optional<Difference> part) {
         return LIKELY + "query() changes " + field(part, "where nobody asked", "where somebody did")

@@ -1,6 +1,7 @@
 package io.github.reactiveraft.test.replicas;
 
 import io.github.reactiveraft.api.ApplyContext;
+import io.github.reactiveraft.api.BlockingStateMachine;
 import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.FileStateMachine;
 import io.github.reactiveraft.api.LeaderExecution;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -65,6 +67,10 @@ public final class ReplicaComparison<C, Q, R> {
     private long openBytes;
     private boolean isOver;
     private boolean beginsEmpty = true;
+    private boolean hasFiles;
+
+    /** Such a machine may have a store outside, which a test that has not asked for it does not expect to change. */
+    private boolean blocks;
 
     /** For state machines without files. */
     public ReplicaComparison(Supplier<? extends StateMachine<C, Q, R>> machines, Consumer<Throwable> failures) {
@@ -94,6 +100,8 @@ public final class ReplicaComparison<C, Q, R> {
         ComparedMachine<C, Q, R> joining = new ComparedMachine<>(this, name, machine, points.get(0));
         standing.add(joining);
         execution = machine.leaderExecution().orElse(execution);
+        hasFiles |= machine instanceof FileStateMachine;
+        blocks |= machine instanceof BlockingStateMachine;
         if (machine instanceof ServiceMachine service) {
             service.inspectWith(handlers);
         }
@@ -326,6 +334,14 @@ public final class ReplicaComparison<C, Q, R> {
             end("Replicas differ: a second run of the same commands fails with " + thrown);
         }
         leave(again);
+    }
+
+    /** See {@link SnapshotCheck}. Empty if nothing is wrong, or if the commands cannot be executed again. */
+    public Optional<String> findWrongSnapshot(boolean isStrict) {
+        if (isOver || execution != null || !beginsEmpty || hasFiles || (blocks && !isStrict)) {
+            return Optional.empty();
+        }
+        return new SnapshotCheck<>(machines, List.copyOf(points), List.copyOf(questions), isStrict).run();
     }
 
     private void compareAll(ComparedMachine<C, Q, R> replica) {

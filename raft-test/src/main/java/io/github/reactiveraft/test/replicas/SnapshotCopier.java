@@ -4,9 +4,15 @@ import io.github.reactiveraft.api.Chunks;
 import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.api.model.Bytes;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
-import java.util.List;
+import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+import org.reactivestreams.Publisher;
 import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -16,24 +22,67 @@ final class SnapshotCopier {
 
     private SnapshotCopier() {}
 
+    /** The state machine has failed, or has not ended in time. */
+    static final class Failure extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        Failure(String message, @Nullable Throwable cause) {
+            super(message, cause, false, false);
+        }
+    }
+
     /**
      * The state as its snapshot has it. Empty if the machine has none, or not at once: that is told, if it is a
      * mistake, when a node takes one.
      */
     static Optional<Bytes> of(StateMachine<?, ?, ?> machine) {
-        return now(Mono.defer(() -> Chunks.join(Flux.from(machine.snapshot()))).map(Bytes::copyOf));
+        try {
+            return Optional.of(read(Flux.defer(machine::snapshot), Duration.ZERO));
+        } catch (Failure none) {
+            return Optional.empty();
+        }
     }
 
     /** A machine with a state from a snapshot; empty if it does not take it, or not at once. */
     static <M extends StateMachine<?, ?, ?>> Optional<M> restored(M machine, Bytes state) {
-        Flux<ByteBuffer> chunks = state.length() == 0 ? Flux.empty() : Flux.just(state.buffer());
-        return now(Mono.defer(() -> machine.restore(chunks)).thenReturn(machine));
+        try {
+            restore(machine, state, Duration.ZERO);
+            return Optional.of(machine);
+        } catch (Failure refused) {
+            return Optional.empty();
+        }
     }
 
-    private static <T> Optional<T> now(Mono<T> work) {
-        List<T> value = new ArrayList<>();
-        Disposable going = work.subscribe(value::add, failure -> {});
-        going.dispose();
-        return value.stream().findFirst();
+    /** Throws {@link Failure}. */
+    static Bytes read(Publisher<ByteBuffer> snapshot, Duration timeout) {
+        return await(
+                "snapshot()", Mono.defer(() -> Chunks.join(Flux.from(snapshot))).map(Bytes::copyOf), timeout);
+    }
+
+    /** Throws {@link Failure}. */
+    static void restore(StateMachine<?, ?, ?> machine, Bytes state, Duration timeout) {
+        Flux<ByteBuffer> chunks = state.length() == 0 ? Flux.empty() : Flux.just(state.buffer());
+        await(
+                "restore() of a snapshot of " + state.length() + " bytes",
+                Mono.defer(() -> machine.restore(chunks)).thenReturn(machine),
+                timeout);
+    }
+
+    /** Waits in real time. {@code block()} would move the time of the test's clusters. */
+    private static <T> T await(String what, Mono<T> work, Duration timeout) {
+        CompletableFuture<T> value = new CompletableFuture<>();
+        Disposable going = work.subscribe(value::complete, value::completeExceptionally);
+        try {
+            return Objects.requireNonNull(value.get(timeout.toNanos(), TimeUnit.NANOSECONDS));
+        } catch (ExecutionException failed) {
+            throw new Failure(what + " fails with " + failed.getCause(), failed.getCause());
+        } catch (TimeoutException late) {
+            throw new Failure(what + " has not ended after " + timeout, late);
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw new Failure(what + " was interrupted", interrupted);
+        } finally {
+            going.dispose();
+        }
     }
 }

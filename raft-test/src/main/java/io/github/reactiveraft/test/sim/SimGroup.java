@@ -157,6 +157,10 @@ public final class SimGroup {
         }
     }
 
+    Optional<String> wrongSnapshot(boolean isStrict) {
+        return comparison == null ? Optional.empty() : comparison.findWrongSnapshot(isStrict);
+    }
+
     void compareReplicas() {
         if (comparison != null) {
             comparison.compareAll();

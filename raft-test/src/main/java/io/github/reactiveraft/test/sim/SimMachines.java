@@ -2,7 +2,9 @@ package io.github.reactiveraft.test.sim;
 
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftSettings;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** The machines of a {@link SimCluster} or of {@link SimHosts}, and the network between them. */
@@ -50,6 +52,19 @@ public abstract class SimMachines {
     }
 
     abstract void compareGroups();
+
+    /**
+     * Passes the commands of the run through snapshots of new state machines, and describes the first mistake.
+     *
+     * @param isStrict whether to compare their fields too, and to wait for snapshots on other threads
+     */
+    public Optional<String> findWrongSnapshot(boolean isStrict) {
+        List<String> found = new ArrayList<>();
+        simulation().quietly(() -> wrongSnapshot(isStrict).ifPresent(found::add));
+        return found.stream().findFirst();
+    }
+
+    abstract Optional<String> wrongSnapshot(boolean isStrict);
 
     /** The first settings of each machine. */
     List<RaftSettings> settings() {
