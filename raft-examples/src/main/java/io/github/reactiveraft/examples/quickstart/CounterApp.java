@@ -1,62 +1,37 @@
 package io.github.reactiveraft.examples.quickstart;
 
 import io.github.reactiveraft.api.ApplyContext;
-import io.github.reactiveraft.api.Chunks;
 import io.github.reactiveraft.api.Codec;
+import io.github.reactiveraft.api.Codecs;
 import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.api.RaftSettings;
 import io.github.reactiveraft.api.Role;
-import io.github.reactiveraft.api.StateMachine;
+import io.github.reactiveraft.api.SimpleStateMachine;
 import io.github.reactiveraft.core.RaftServer;
 import io.github.reactiveraft.core.storage.MemoryStorage;
 import io.github.reactiveraft.transport.rsocket.RSocketRaftTransport;
-import java.nio.ByteBuffer;
 import java.util.stream.Stream;
-import reactor.core.publisher.Flux;
-import reactor.core.publisher.Mono;
 
 /** Counts on three nodes that talk over RSocket, stops the leader, and counts on. */
 public final class CounterApp {
 
     // snippet: counter
     /** Every node applies the same commands in the same order, so all of them have the same value. */
-    public static final class Counter implements StateMachine<Long, String, Long> {
-        private long value;
+    public static final class Counter extends SimpleStateMachine<Long, Long, String, Long> {
+
+        public Counter() {
+            // The initial state and its codec; then the codecs of commands, queries and results.
+            super(0L, Codec.int64(), Codecs.of(Codec.int64(), Codec.utf8(), Codec.int64()));
+        }
 
         @Override
         public Long apply(Long delta, ApplyContext<Long> context) {
-            value += delta;
-            return value;
+            return update(state() + delta);
         }
 
         @Override
         public Long query(String query) {
-            return value;
-        }
-
-        @Override
-        public Flux<ByteBuffer> snapshot() {
-            return Flux.just(ByteBuffer.allocate(Long.BYTES).putLong(0, value));
-        }
-
-        @Override
-        public Mono<Void> restore(Flux<ByteBuffer> chunks) {
-            return Chunks.join(chunks).doOnNext(all -> value = all.getLong()).then();
-        }
-
-        @Override
-        public Codec<Long> commandCodec() {
-            return Codec.int64();
-        }
-
-        @Override
-        public Codec<String> queryCodec() {
-            return Codec.utf8();
-        }
-
-        @Override
-        public Codec<Long> resultCodec() {
-            return Codec.int64();
+            return state();
         }
     }
     // end

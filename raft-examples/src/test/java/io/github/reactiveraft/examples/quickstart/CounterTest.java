@@ -11,7 +11,7 @@ class CounterTest {
 
     @Seeds(20)
     void countsOnAfterTheLeaderStops(RaftClusters clusters) {
-        var cluster = clusters.simulated(Counter::new);
+        var cluster = clusters.simulated(Counter::new, spec -> spec.checkSnapshots());
 
         StepVerifier.create(Flux.just(1L, 2L, 3L).concatMap(cluster.client("c1")::submit))
                 .expectNext(1L)

@@ -27,6 +27,8 @@ class ReadmeTest {
             MAIN.resolve("quickstart"),
             TEST.resolve("quickstart"),
             Path.of("../raft-core/src/main/java/io/github/reactiveraft/core/runtime/internal/role"),
+            MAIN.resolve("auction"),
+            TEST.resolve("auction"),
             MAIN.resolve("kv"),
             MAIN.resolve("sql"),
             TEST.resolve("sql"),
@@ -80,7 +82,17 @@ class ReadmeTest {
                         "hosts");
         assertThat(snippets(DOCS.resolve("develop/state-machine.md")))
                 .containsExactly(
-                        "state-machine", "use", "chunks", "digest", "wakeup", "command", "versions", "upgrade");
+                        "auction",
+                        "use",
+                        "test",
+                        "state-machine",
+                        "use",
+                        "chunks",
+                        "digest",
+                        "wakeup",
+                        "command",
+                        "versions",
+                        "upgrade");
         assertThat(snippets(DOCS.resolve("develop/node.md")))
                 .containsExactly("from-file", "start", "join", "health", "main");
         assertThat(snippets(DOCS.resolve("develop/client.md")))

@@ -11,7 +11,7 @@ class TallyTest {
 
     @Seeds(20)
     void acknowledgedAddsSurvive(RaftClusters clusters) {
-        RaftCluster<Long, String, Long> cluster = clusters.simulated(Tally::new);
+        RaftCluster<Long, String, Long> cluster = clusters.simulated(Tally::new, spec -> spec.checkSnapshots());
         StepVerifier.create(cluster.submit(5L)).expectNext(5L).verifyComplete();
 
         ClusterNode<Long, String, Long> leader = cluster.leader();
