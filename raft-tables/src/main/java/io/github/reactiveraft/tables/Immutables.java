@@ -1,14 +1,14 @@
 package io.github.reactiveraft.tables;
 
 import io.github.reactiveraft.tables.internal.json.FrozenMap;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
+import io.github.reactiveraft.tables.internal.json.FrozenSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.pcollections.OrderedPMap;
+import org.pcollections.OrderedPSet;
+import org.pcollections.TreePVector;
 
 /**
  * Makes changed copies of the immutable collections in the state of a {@link RecordMachine}:
@@ -17,8 +17,8 @@ import java.util.Set;
  * context.update(new State(Immutables.with(context.state().lots(), lot.id(), lot)));
  * }</pre>
  *
- * <p>For a map of the state, that takes logarithmic time. Lists and sets are copied as a whole, so keep what can grow
- * large in a map.
+ * <p>For a map or a set of the state, that takes logarithmic time. A list is copied as a whole, once for each command,
+ * so keep what can grow large in a map.
  */
 public final class Immutables {
 
@@ -26,42 +26,33 @@ public final class Immutables {
 
     /** Returns a copy of a map in which the key has this value. */
     public static <K, V> Map<K, V> with(Map<K, V> map, K key, V value) {
-        Optional<Map<K, V>> shared = map instanceof FrozenMap<K, V> frozen ? frozen.with(key, value) : Optional.empty();
-        return shared.orElseGet(() -> {
-            Map<K, V> copy = new LinkedHashMap<>(map);
-            copy.put(key, value);
-            return Collections.unmodifiableMap(copy);
-        });
+        Optional<Map<K, V>> sorted =
+                map instanceof FrozenMap<K, V> frozen ? frozen.with(key, value).map(copy -> copy) : Optional.empty();
+        return sorted.orElseGet(() -> OrderedPMap.from(map).plus(key, value));
     }
 
     /** Returns a copy of a list with this element at its end. */
     public static <E> List<E> with(List<E> list, E element) {
-        List<E> copy = new ArrayList<>(list);
-        copy.add(element);
-        return Collections.unmodifiableList(copy);
+        return TreePVector.from(list).plus(element);
     }
 
     /** Returns a copy of a set that has this element. */
     public static <E> Set<E> with(Set<E> set, E element) {
-        Set<E> copy = new LinkedHashSet<>(set);
-        copy.add(element);
-        return Collections.unmodifiableSet(copy);
+        Optional<Set<E>> sorted = set instanceof FrozenSet<E> frozen ? frozen.with(element) : Optional.empty();
+        return sorted.orElseGet(() -> OrderedPSet.from(set).plus(element));
     }
 
     /** Returns a copy of a map that lacks this key. */
     public static <K, V> Map<K, V> without(Map<K, V> map, K key) {
-        if (map instanceof FrozenMap<K, V> frozen) {
-            return frozen.without(key);
-        }
-        Map<K, V> copy = new LinkedHashMap<>(map);
-        copy.remove(key);
-        return Collections.unmodifiableMap(copy);
+        return map instanceof FrozenMap<K, V> frozen
+                ? frozen.without(key)
+                : OrderedPMap.from(map).minus(key);
     }
 
     /** Returns a copy of a set that lacks this element. */
     public static <E> Set<E> without(Set<E> set, E element) {
-        Set<E> copy = new LinkedHashSet<>(set);
-        copy.remove(element);
-        return Collections.unmodifiableSet(copy);
+        return set instanceof FrozenSet<E> frozen
+                ? frozen.without(element)
+                : OrderedPSet.from(set).minus(element);
     }
 }

@@ -10,9 +10,11 @@ import io.github.reactiveraft.api.Chunks;
 import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.StateMachine;
+import java.net.URI;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -72,16 +74,22 @@ class RecordStateTest {
             BLUE
         }
 
+        enum Tier {
+            BASIC
+        }
+
         record State(
                 long price,
                 Colour colour,
                 double rate,
-                @Default("7") int size) {}
+                @Default("7") int size,
+                @Default("BASIC") Tier tier) {}
 
         record Paint(long price, @Default("0") int coats) implements Command<Void> {}
 
-        static final RecordMachine RELEASE = RecordMachine.of(State.class, new State(2, Colour.BLUE, 0, 0))
-                .voidCommand(Paint.class, (paint, context) -> context.update(new State(1, Colour.BLUE, 0.1, 7)))
+        static final RecordMachine RELEASE = RecordMachine.of(State.class, new State(2, Colour.BLUE, 0, 0, Tier.BASIC))
+                .voidCommand(
+                        Paint.class, (paint, context) -> context.update(new State(1, Colour.BLUE, 0.1, 7, Tier.BASIC)))
                 .wakeup(state -> Optional.of(Instant.EPOCH), new Paint(0, 3))
                 .build();
 
@@ -211,6 +219,47 @@ class RecordStateTest {
     }
 
     @Test
+    void keysThatAreEqualButHaveDifferentTextsStayRestorable() {
+        record Links(Map<URI, Long> counts, Set<URI> all, Set<byte[]> keys) {}
+        URI lower = URI.create("urn:x:a%2fb");
+        URI upper = URI.create("urn:x:a%2Fb");
+        RecordMachine release = changing(
+                Links.class,
+                new Links(Map.of(lower, 1L), Set.of(lower), Set.of(new byte[] {1}, new byte[] {2})),
+                links -> new Links(
+                        Immutables.with(links.counts(), upper, 2L),
+                        Immutables.with(links.all(), upper),
+                        Immutables.without(links.keys(), new byte[] {1})));
+        Replica replica = new Replica(release);
+
+        replica.apply(new Change());
+
+        assertThat(new Replica(release, replica.snapshot()).snapshot())
+                .isEqualTo(replica.snapshot())
+                .contains("{\"urn:x:a%2Fb\":2,\"urn:x:a%2fb\":1}", "\"keys\":[\"Ag==\"]");
+    }
+
+    @Test
+    void onlyALimitRejectsACommandAndAMistakeThrows() {
+        record Rate(double value) {}
+        record Echo() implements Command<List<String>> {}
+        record Refuse() implements Command<Void> {}
+        Replica replica = new Replica(RecordMachine.of(Rate.class, new Rate(1))
+                .voidCommand(Change.class, (change, context) -> context.update(new Rate(Double.NaN)))
+                .voidCommand(Refuse.class, (refuse, context) -> {
+                    throw new Refusal(new Rate(Double.NaN));
+                })
+                .command(Echo.class, (echo, context) -> Collections.nCopies(1, null))
+                .build());
+
+        assertThat(replica.apply(new Change())).startsWith("{\"rejected\":\"Rate.value cannot be stored");
+        assertThat(replica.apply(new Refuse())).startsWith("{\"rejected\":\"Rate.value cannot be stored");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> replica.apply(new Echo()))
+                .withMessageContaining("the value is null");
+    }
+
+    @Test
     void laterReleaseKeepsTheSnapshotAndTheDigestUntilTheSwitch() {
         Replica old = new Replica(Old.RELEASE);
         Replica next = new Replica(Next.RELEASE, old.snapshot());
@@ -229,12 +278,15 @@ class RecordStateTest {
     void nothingIsLoggedThatAnOlderMemberCannotRead() {
         Replica old = new Replica(Old.RELEASE);
         Replica next = new Replica(Next.RELEASE, old.snapshot());
-        String withDefault = "{\"Paint\":{\"price\":1,\"coats\":0}}";
+        String withCoats = "{\"Paint\":{\"price\":1,\"coats\":2}}";
 
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> old.decode(withDefault))
+                .isThrownBy(() -> old.decode(withCoats))
                 .withMessageContaining("there is no field 'coats'");
-        assertThatThrownBy(() -> next.machine.validate(next.decode(withDefault)))
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> next.decode("{\"Paint\":{\"coats\":0,\"price\":1}}"))
+                .withMessageContaining("Paint.coats: leave the field out");
+        assertThatThrownBy(() -> next.machine.validate(next.decode(withCoats)))
                 .isInstanceOf(RaftException.NewerVersion.class)
                 .hasMessageContaining("Paint.coats");
         next.machine.validate(next.decode("{ \"Paint\": {\"price\": 1} }"));
@@ -269,7 +321,7 @@ class RecordStateTest {
         record State(
                 int price,
                 String owner,
-                double rate,
+                @Default("1") double rate,
                 @Default("8") int size) {}
         RecordMachine other =
                 RecordMachine.of(State.class, new State(0, "", 0, 0)).build();
@@ -282,6 +334,7 @@ class RecordStateTest {
                         "State.price is long in the cluster, but int here",
                         "State.size default is 7 in the cluster, but 8 here",
                         "State.owner is new",
+                        "State.rate is required in the cluster, but optional here",
                         "command Paint is missing here");
     }
 

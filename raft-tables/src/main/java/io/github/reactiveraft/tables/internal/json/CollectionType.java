@@ -78,6 +78,9 @@ final class CollectionType extends JsonType {
         } catch (InvalidValueException invalid) {
             throw invalid.within("[" + elements.size() + "]");
         }
+        if (isSet && scope.form() == Scope.Form.REPLICATED) {
+            return FrozenSet.of(new FrozenMap.Order(element, scope), elements);
+        }
         return isSet
                 ? Collections.unmodifiableSet(
                         element instanceof TextualType ? new LinkedHashSet<>(elements) : new JsonSet(element, elements))

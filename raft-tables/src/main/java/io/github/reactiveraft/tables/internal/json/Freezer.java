@@ -4,9 +4,10 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,8 +31,8 @@ public final class Freezer {
     }
 
     /**
-     * Throws {@link InvalidValueException} if the value cannot be written. Its kind is {@code MALFORMED} only if the
-     * value is beyond a limit.
+     * Throws {@link InvalidValueException} if the value cannot be written. Its path names no key, because the order in
+     * which a user's map is walked may differ between replicas.
      *
      * @param previous a frozen value of the same type, or null
      */
@@ -40,18 +41,14 @@ public final class Freezer {
     }
 
     /** @param step from the enclosing value to this one, for the path in errors */
-    private Object freeze(JsonType type, @Nullable Object value, @Nullable Object previous, Object step, int depth) {
-        if (value == null) {
-            throw new InvalidValueException(
-                            InvalidValueException.Kind.USER_CODE,
-                            "a " + type.name() + " is required, but the value is null",
-                            null)
-                    .within(step.toString());
-        }
+    private Object freeze(JsonType type, @Nullable Object value, @Nullable Object previous, String step, int depth) {
         try {
+            if (value == null) {
+                throw new InvalidValueException("a " + type.name() + " is required, but the value is null");
+            }
             return value == previous ? value : changed(type, value, previous, depth);
         } catch (InvalidValueException invalid) {
-            throw invalid.within(step.toString());
+            throw invalid.within(step);
         }
     }
 
@@ -63,23 +60,31 @@ public final class Freezer {
             Object before = previous instanceof Optional<?> old ? old.orElse(null) : null;
             return ((Optional<?>) value).map(present -> freeze(optional.present(), present, before, "", depth));
         } else if (depth == Json.MAX_DEPTH) {
-            throw new InvalidValueException("values may be nested at most " + Json.MAX_DEPTH + " levels deep");
+            throw new InvalidValueException("values may be nested " + Json.MAX_DEPTH + " levels deep").beyondLimit();
         } else if (type instanceof SealedType sealed) {
             return changed(sealed.subtypeOf(value, scope), value, previous, depth + 1);
         } else if (type instanceof RecordType record) {
             return record(record, value, record.javaType().isInstance(previous) ? previous : null, depth + 1);
         } else if (type instanceof MapType map) {
-            return map(map, (Map<?, ?>) value, previous, depth + 1);
-        } else if (type instanceof CollectionType list && !list.isSet()) {
-            return list(list.element(), (List<?>) value, previous instanceof List<?> old ? old : List.of(), depth + 1);
+            return map(map, value, previous, depth + 1);
         }
-        return type.decode(Json.writeAt(depth, out -> type.write(value, out, scope)));
+        CollectionType collection = (CollectionType) type;
+        return collection.isSet()
+                ? set(collection.element(), value, previous, depth + 1)
+                : list(collection.element(), (List<?>) value, previous, depth + 1);
     }
 
     private Object scalar(TextualType type, Object value) {
-        return value instanceof String || value instanceof Long || value instanceof Integer || value instanceof Boolean
-                ? value
-                : type.parse(type.format(value, scope), scope);
+        if (value instanceof String || value instanceof Long || value instanceof Integer || value instanceof Boolean) {
+            return value;
+        }
+        // The decimal form refuses a number that is not finite.
+        String text = type.format(value, type instanceof EnumType ? scope : Scope.LENIENT);
+        try {
+            return type.parse(text, scope);
+        } catch (InvalidValueException unreadable) {
+            throw unreadable.beyondLimit();
+        }
     }
 
     private Object record(RecordType type, Object value, @Nullable Object previous, int depth) {
@@ -105,46 +110,53 @@ public final class Freezer {
     }
 
     private @Nullable Object field(RecordField field, @Nullable Object given, @Nullable Object previous, int depth) {
-        boolean isAbsent = given == null || Objects.equals(field.type().absent(), given);
-        Object value = given;
-        if (scope.hides(field.element()) || (isAbsent && field.isOptionalIn(scope))) {
-            value = field.fallback();
-            if (value == null) {
-                return null;
-            }
-        } else if (isAbsent && !field.isRequired()) {
-            throw InvalidValueException.notInForce(field.element() + Elements.DEFAULT);
+        if (!scope.hides(field.element()) && !field.isDefault(given)) {
+            return freeze(field.type(), given, previous, "." + field.name(), depth);
         }
-        return freeze(field.type(), value, previous, new Step(".", field.name(), ""), depth);
+        // A default is never written, so it may be a constant that is not in force, and adds no depth.
+        Object fallback = field.fallback();
+        if (fallback instanceof Map || fallback instanceof Set) {
+            return changed(field.type(), fallback, null, 0);
+        }
+        return fallback instanceof byte[] bytes ? bytes.clone() : fallback;
     }
 
-    private Object map(MapType type, Map<?, ?> map, @Nullable Object previous, int depth) {
+    @SuppressWarnings("unchecked") // It is only read.
+    private Object map(MapType type, Object value, @Nullable Object previous, int depth) {
         Map<?, ?> before = previous instanceof Map<?, ?> old ? old : Map.of();
-        @SuppressWarnings("unchecked") // It is only read.
-        Map<Object, Object> given = (Map<Object, Object>) map;
-        return FrozenMap.of(type.keys(), given, previous, (key, value) -> {
-            Object frozenKey = freeze(type.keys(), key, null, "", depth);
-            String name = MapType.limited(type.keys().format(frozenKey, scope));
-            Object step = new Step("[", name, "]");
-            return Map.entry(frozenKey, freeze(type.values(), value, before.get(frozenKey), step, depth));
-        });
+        UnaryOperator<Map.Entry<Object, Object>> freeze = entry -> {
+            Object key = freeze(type.keys(), entry.getKey(), null, "", depth);
+            MapType.limited(type.keys().format(key, scope));
+            return Map.entry(key, freeze(type.values(), entry.getValue(), before.get(key), "[]", depth));
+        };
+        Map<Object, Object> map = (Map<Object, Object>) value;
+        return map instanceof FrozenMap<Object, Object> edited && edited.isCopyOf(previous)
+                ? edited.mapEdits(freeze)
+                : FrozenMap.of(
+                        new FrozenMap.Order(type.keys(), scope),
+                        map.entrySet().stream().map(freeze).toList());
     }
 
-    private Object list(JsonType element, List<?> list, List<?> previous, int depth) {
+    @SuppressWarnings("unchecked") // It is only read.
+    private Object set(JsonType element, Object value, @Nullable Object previous, int depth) {
+        UnaryOperator<Object> freeze = each -> freeze(element, each, null, "[]", depth);
+        Set<Object> set = (Set<Object>) value;
+        if (set instanceof FrozenSet<Object> edited
+                && previous instanceof FrozenSet<?> before
+                && edited.map().isCopyOf(before.map())) {
+            return new FrozenSet<>(edited.map().mapEdits(entry -> Map.entry(freeze.apply(entry.getKey()), true)));
+        }
+        return FrozenSet.of(
+                new FrozenMap.Order(element, scope), set.stream().map(freeze).toList());
+    }
+
+    private Object list(JsonType element, List<?> list, @Nullable Object previous, int depth) {
+        List<?> before = previous instanceof List<?> old ? old : List.of();
         List<Object> frozen = new ArrayList<>(list.size());
         for (Object each : list) {
             int index = frozen.size();
-            Object before = index < previous.size() ? previous.get(index) : null;
-            frozen.add(each == before && each != null ? each : freeze(element, each, before, "[" + index + "]", depth));
+            frozen.add(freeze(element, each, index < before.size() ? before.get(index) : null, "[]", depth));
         }
         return List.copyOf(frozen);
-    }
-
-    /** A part of a path, which becomes a text only for an error. */
-    private record Step(String start, String name, String end) {
-        @Override
-        public String toString() {
-            return start + (end.isEmpty() ? name : InvalidValueException.quoted(name)) + end;
-        }
     }
 }

@@ -12,98 +12,95 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.BiFunction;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
-import org.pcollections.ConsPStack;
-import org.pcollections.PStack;
 import org.pcollections.TreePMap;
+import org.pcollections.TreePSet;
 
 /**
- * An immutable map in the order in which {@link MapType} writes its keys. A copy with one key changed takes logarithmic
- * time, and remembers which keys differ from the map that it came from, so that a {@link Freezer} looks only at those.
+ * An immutable map that tells its keys apart by their JSON, and has the order in which they are written. A copy with
+ * one key changed takes logarithmic time, and remembers which keys differ from the map that it came from, so that a
+ * {@link Freezer} looks only at those.
  */
 public final class FrozenMap<K, V> extends AbstractMap<K, V> {
 
-    private final TextualType keys;
+    private static final TreePSet<byte[]> NO_EDITS = TreePSet.empty(Arrays::compareUnsigned);
+
+    private final Order order;
     private final TreePMap<byte[], Map.Entry<K, V>> entries;
 
-    /** Null if all values are frozen. */
+    /** Null unless this is a changed copy. */
     private final @Nullable FrozenMap<K, V> origin;
 
     /** The sort keys of the entries that were put since the origin. */
-    private final PStack<byte[]> edits;
+    private final TreePSet<byte[]> edits;
+
+    /** The type of the keys, and what their JSON leaves out. */
+    record Order(JsonType keys, Scope scope) {
+
+        byte[] sortKey(Object key) {
+            return CollectionType.sortKey(
+                    keys, key, keys.encode(key, keys instanceof TextualType ? Scope.LENIENT : scope));
+        }
+    }
 
     private FrozenMap(
-            TextualType keys,
+            Order order,
             TreePMap<byte[], Map.Entry<K, V>> entries,
             @Nullable FrozenMap<K, V> origin,
-            PStack<byte[]> edits) {
-        this.keys = keys;
+            TreePSet<byte[]> edits) {
+        this.order = order;
         this.entries = entries;
         this.origin = origin;
         this.edits = edits;
     }
 
-    /**
-     * Freezes any map.
-     *
-     * @param previous the frozen map that was in the same place before, if any
-     * @param freeze gets a key and its value, and returns both frozen
-     */
-    static <K, V> FrozenMap<K, V> of(
-            TextualType keys, Map<K, V> map, @Nullable Object previous, BiFunction<K, V, Map.Entry<K, V>> freeze) {
-        if (map instanceof FrozenMap<K, V> edited && edited.isCopyOf(previous)) {
-            TreePMap<byte[], Map.Entry<K, V>> entries = edited.entries;
-            for (byte[] sortKey : edited.edits) {
-                Map.Entry<K, V> entry = edited.entries.get(sortKey);
-                if (entry != null) {
-                    entries = entries.plus(sortKey, freeze.apply(entry.getKey(), entry.getValue()));
-                }
-            }
-            return new FrozenMap<>(keys, entries, null, ConsPStack.empty());
-        }
+    /** Sorts entries. Of those with the same key, the last one stays. */
+    static <K, V> FrozenMap<K, V> of(Order order, Iterable<Map.Entry<K, V>> entries) {
         SortedMap<byte[], Map.Entry<K, V>> sorted = new TreeMap<>(Arrays::compareUnsigned);
-        map.forEach((key, value) -> {
-            Map.Entry<K, V> entry = freeze.apply(key, value);
-            sorted.put(sortKey(keys, entry.getKey()), entry);
-        });
-        return new FrozenMap<>(keys, TreePMap.fromSortedMap(sorted), null, ConsPStack.empty());
+        entries.forEach(entry -> sorted.put(order.sortKey(entry.getKey()), entry));
+        return new FrozenMap<>(order, TreePMap.fromSortedMap(sorted), null, NO_EDITS);
     }
 
     @SuppressWarnings("ReferenceEquality") // Comparing the contents would take linear time.
-    private boolean isCopyOf(@Nullable Object other) {
+    boolean isCopyOf(@Nullable Object other) {
         return origin != null && origin == other;
     }
 
-    private static byte[] sortKey(TextualType keys, Object key) {
-        return CollectionType.sortKey(keys, key, keys.encode(key, Scope.LENIENT));
+    /** Replaces the entries that were put since the origin. The result is the origin of later copies. */
+    FrozenMap<K, V> mapEdits(UnaryOperator<Map.Entry<K, V>> freeze) {
+        TreePMap<byte[], Map.Entry<K, V>> next = entries.minusAll(edits);
+        for (byte[] sortKey : edits) {
+            Map.Entry<K, V> frozen = freeze.apply(Objects.requireNonNull(entries.get(sortKey)));
+            next = next.plus(order.sortKey(frozen.getKey()), frozen);
+        }
+        return new FrozenMap<>(order, next, null, NO_EDITS);
     }
 
     /** Empty for what cannot be a key of this map, such as null. */
     private Optional<byte[]> sortKeyOf(@Nullable Object key) {
         try {
-            return Optional.ofNullable(key).map(present -> sortKey(keys, present));
+            return Optional.ofNullable(key).map(order::sortKey);
         } catch (InvalidValueException noKey) {
             return Optional.empty();
         }
     }
 
     /** A copy with this entry; empty if the key has no place in the order. */
-    public Optional<Map<K, V>> with(K key, V value) {
-        return sortKeyOf(key)
-                .map(sortKey ->
-                        copy(entries.plus(sortKey, new SimpleImmutableEntry<>(key, value)), edits.plus(sortKey)));
+    public Optional<FrozenMap<K, V>> with(K key, V value) {
+        Map.Entry<K, V> entry = new SimpleImmutableEntry<>(key, value);
+        return sortKeyOf(key).map(sortKey -> copy(entries.plus(sortKey, entry), edits.plus(sortKey)));
     }
 
     /** A copy without this key. */
-    public Map<K, V> without(K key) {
+    public FrozenMap<K, V> without(K key) {
         return sortKeyOf(key)
-                .map(sortKey -> copy(entries.minus(sortKey), edits))
+                .map(sortKey -> copy(entries.minus(sortKey), edits.minus(sortKey)))
                 .orElse(this);
     }
 
-    private Map<K, V> copy(TreePMap<byte[], Map.Entry<K, V>> changed, PStack<byte[]> allEdits) {
-        return new FrozenMap<>(keys, changed, Objects.requireNonNullElse(origin, this), allEdits);
+    private FrozenMap<K, V> copy(TreePMap<byte[], Map.Entry<K, V>> changed, TreePSet<byte[]> allEdits) {
+        return new FrozenMap<>(order, changed, Objects.requireNonNullElse(origin, this), allEdits);
     }
 
     @Override
@@ -142,8 +139,8 @@ public final class FrozenMap<K, V> extends AbstractMap<K, V> {
         throw immutable();
     }
 
-    private static UnsupportedOperationException immutable() {
-        return new UnsupportedOperationException("The maps of a state are immutable: make a changed copy with"
+    static UnsupportedOperationException immutable() {
+        return new UnsupportedOperationException("The collections of a state are immutable: make a changed copy with"
                 + " Immutables.with or without, and pass the new state to context.update");
     }
 }

@@ -13,6 +13,7 @@ public final class InvalidValueException extends IllegalArgumentException {
     private final Kind kind;
     private final String problem;
     private String path = "";
+    private boolean isBeyondLimit;
 
     /** What is at fault. */
     public enum Kind {
@@ -36,6 +37,17 @@ public final class InvalidValueException extends IllegalArgumentException {
 
     static InvalidValueException notInForce(String element) {
         return new InvalidValueException(Kind.NOT_IN_FORCE, "'" + element + "' is not in the cluster's schema", null);
+    }
+
+    /** Marks a well-formed value that the mapping cannot hold, such as a key that is too long, and returns this. */
+    InvalidValueException beyondLimit() {
+        isBeyondLimit = true;
+        return this;
+    }
+
+    /** Whether a caller's input can cause this in correct code. */
+    public boolean isBeyondLimit() {
+        return isBeyondLimit;
     }
 
     /** The text in quotes, cut if it is long, and without control characters. */

@@ -19,6 +19,7 @@ import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.StreamWriteConstraints;
 import tools.jackson.core.StreamWriteFeature;
 import tools.jackson.core.TokenStreamFactory;
+import tools.jackson.core.exc.StreamConstraintsException;
 import tools.jackson.core.json.JsonFactory;
 import tools.jackson.core.json.JsonWriteFeature;
 import tools.jackson.core.util.JsonRecyclerPools;
@@ -70,6 +71,8 @@ public final class Json {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream(0);
         try (JsonGenerator out = FACTORY.createGenerator(ObjectWriteContext.empty(), bytes)) {
             writer.accept(out);
+        } catch (StreamConstraintsException tooDeep) {
+            throw failure(tooDeep).beyondLimit();
         } catch (JacksonException invalid) {
             throw failure(invalid);
         }

@@ -113,13 +113,13 @@ public abstract class JsonType {
     }
 
     public final Object decode(byte[] json, Scope scope) {
-        Object plain = scope.hidesNothing() ? decodePlain(json, false) : null;
+        Object plain = scope.allowsPlainReading() ? decodePlain(json, false) : null;
         return plain == null ? Json.read(json, in -> readNamed(in, scope)) : plain;
     }
 
     /** Reads the value in <code>{"name": value}</code>. Throws {@link InvalidValueException}. */
     public final Object decodeTagged(byte[] json, Scope scope) {
-        Object plain = scope.hidesNothing() ? decodePlain(json, true) : null;
+        Object plain = scope.allowsPlainReading() ? decodePlain(json, true) : null;
         return plain == null ? decodeAnyTagged(json, scope) : plain;
     }
 

@@ -72,7 +72,9 @@ final class MapType extends JsonType {
         if (!in.hasToken(JsonToken.START_OBJECT)) {
             throw Json.expected("an object", in);
         }
-        Map<Object, Object> map = new LinkedHashMap<>();
+        boolean isFrozen = scope.form() == Scope.Form.REPLICATED;
+        // A frozen map tells its keys apart by their texts, which can differ for equal URIs.
+        Map<Object, Map.Entry<Object, Object>> entries = new LinkedHashMap<>();
         for (String name = in.nextName(); name != null; name = in.nextName()) {
             in.nextToken();
             if (scope.hidesKey(name)) {
@@ -80,13 +82,20 @@ final class MapType extends JsonType {
                 continue;
             }
             try {
-                if (map.put(keys.parse(limited(name), scope), values.read(in, scope)) != null) {
+                Object key = keys.parse(limited(name), scope);
+                Object identity = isFrozen ? keys.format(key, scope) : key;
+                if (entries.put(identity, Map.entry(key, values.read(in, scope))) != null) {
                     throw new InvalidValueException("the key occurs twice");
                 }
             } catch (InvalidValueException invalid) {
                 throw invalid.within("[" + InvalidValueException.quoted(name) + "]");
             }
         }
+        if (isFrozen) {
+            return FrozenMap.of(new FrozenMap.Order(keys, scope), entries.values());
+        }
+        Map<Object, Object> map = new LinkedHashMap<>();
+        entries.values().forEach(entry -> map.put(entry.getKey(), entry.getValue()));
         return Collections.unmodifiableMap(map);
     }
 
@@ -94,7 +103,8 @@ final class MapType extends JsonType {
     static String limited(String name) {
         if (name.length() > Json.MAX_NAME_LENGTH || !UTF_8.newEncoder().canEncode(name)) {
             throw new InvalidValueException(
-                    "the key of a map must be valid Unicode of at most " + Json.MAX_NAME_LENGTH + " chars");
+                            "the key of a map must be valid Unicode of at most " + Json.MAX_NAME_LENGTH + " chars")
+                    .beyondLimit();
         }
         return name;
     }

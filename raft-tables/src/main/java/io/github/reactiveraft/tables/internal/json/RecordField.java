@@ -38,6 +38,11 @@ record RecordField(
         }
     }
 
+    /** Whether a missing field would be read as this value. */
+    boolean isDefault(@Nullable Object value) {
+        return !isRequired && (value == null || Objects.deepEquals(value, fallback));
+    }
+
     /** Whether the field may be missing under the schema in force. */
     boolean isOptionalIn(Scope scope) {
         return !isRequired

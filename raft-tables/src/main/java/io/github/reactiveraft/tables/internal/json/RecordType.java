@@ -98,7 +98,15 @@ public final class RecordType extends JsonType {
         for (int i = 0; i < values.length; i++) {
             values[i] = values[i] == null ? missing(fields.get(i), scope) : values[i];
         }
-        return construct(values);
+        Object record = construct(values);
+        for (int i = 0; i < values.length && scope.form() == Scope.Form.REPLICATED; i++) {
+            RecordField field = fields.get(i);
+            if (isSeen[i] && field.isDefault(field.valueOf(record))) {
+                throw new InvalidValueException("leave the field out if it is null or has its default")
+                        .within("." + field.name());
+            }
+        }
+        return record;
     }
 
     @Override

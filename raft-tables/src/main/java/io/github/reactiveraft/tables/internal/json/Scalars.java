@@ -178,7 +178,8 @@ final class Scalars {
         String tag = locale.toLanguageTag();
         if (!Locale.forLanguageTag(tag).equals(locale)) {
             throw new InvalidValueException(
-                    "the locale " + locale + " has no language tag; make it with Locale.forLanguageTag");
+                            "the locale " + locale + " has no language tag; make it with Locale.forLanguageTag")
+                    .beyondLimit();
         }
         return tag;
     }
@@ -191,7 +192,7 @@ final class Scalars {
 
     private static <N extends Number> N finite(N number) {
         if (!Double.isFinite(number.doubleValue())) {
-            throw new InvalidValueException("JSON has only finite numbers, not " + number);
+            throw new InvalidValueException("JSON has only finite numbers, not " + number).beyondLimit();
         }
         return number;
     }
@@ -238,7 +239,8 @@ final class Scalars {
     }
 
     private static InvalidValueException tooManyDigits() {
-        return new InvalidValueException("a number may have at most " + MAX_DIGITS + " digits, and a scale as large");
+        return new InvalidValueException("a number may have at most " + MAX_DIGITS + " digits, and a scale as large")
+                .beyondLimit();
     }
 
     private static final class Scalar<T> extends TextualType {

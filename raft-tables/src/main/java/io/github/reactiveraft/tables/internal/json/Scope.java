@@ -29,6 +29,11 @@ public record Scope(
         /** Any program. */
         ANY,
         /**
+         * Replicas of a record machine. A field with its default must be left out, because an earlier release may not
+         * know it. Maps and sets are read as {@link FrozenMap}s and {@link FrozenSet}s.
+         */
+        REPLICATED,
+        /**
          * Browsers. They get defaults too, and large numbers as strings. What they send for hidden fields is dropped.
          */
         WEB
@@ -86,6 +91,10 @@ public record Scope(
 
     boolean hidesNothing() {
         return hidden.isEmpty() && hiddenWithin.isEmpty();
+    }
+
+    boolean allowsPlainReading() {
+        return hidesNothing() && form != Form.REPLICATED;
     }
 
     boolean hidesKey(String key) {

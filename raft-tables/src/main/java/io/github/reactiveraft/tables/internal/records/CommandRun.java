@@ -51,36 +51,35 @@ final class CommandRun<S> implements CommandContext<S> {
 
     /** Throws what the handler throws, except for a {@link Refusal}. */
     Done<S> run(Handler<CommandContext<S>> handler, Object command) {
-        Object result;
         try {
-            result = handler.code().apply(command, this);
-        } catch (Refusal refusal) {
-            return new Done<>(before, refused(refusal));
-        }
-        try {
+            Object result = handler.code().apply(command, this);
             Scope scope = before.schema().scope();
             Done<S> done = new Done<>(
                     states.next(before, value),
                     Outcomes.result(handler.signature().encodeResult(result, scope)));
             changes(scope).forEach(entry::emit);
             return done;
+        } catch (Refusal refusal) {
+            return new Done<>(before, refused(refusal));
         } catch (InvalidValueException invalid) {
             return new Done<>(before, unstorable(invalid));
         }
     }
 
-    /** A caller's input can exceed a limit, and must not stop the cluster. All else is a mistake of the handler. */
+    /**
+     * A caller's input can exceed a limit, and must not stop the cluster. All else is a mistake of the handler. If that
+     * were rejected too, the release that fixes it would execute the command when it replays the log.
+     */
     private static ServiceMessage unstorable(InvalidValueException invalid) {
-        return switch (invalid.kind()) {
-            case MALFORMED -> Outcomes.rejected(invalid.path() + BEYOND_LIMITS);
-            case USER_CODE -> throw invalid;
-            case NOT_IN_FORCE ->
-                throw new IllegalStateException(
-                        invalid.getMessage() + " at this entry, so the handler does something else than that of the"
-                                + " earlier release. Declare a feature, and use what is new only if"
-                                + " context.isEnabled says so",
-                        invalid);
-        };
+        if (invalid.isBeyondLimit()) {
+            return Outcomes.rejected(invalid.path() + BEYOND_LIMITS);
+        } else if (invalid.kind() == InvalidValueException.Kind.NOT_IN_FORCE) {
+            throw new IllegalStateException(
+                    invalid.getMessage() + " at this entry, so the handler does something else than that of the earlier"
+                            + " release. Declare a feature, and use what is new only if context.isEnabled says so",
+                    invalid);
+        }
+        throw invalid;
     }
 
     private List<ServiceMessage> changes(Scope scope) {

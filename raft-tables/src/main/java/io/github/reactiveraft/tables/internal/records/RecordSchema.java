@@ -17,8 +17,9 @@ import java.util.TreeSet;
  *
  * @param elements in force; see {@link Elements}
  * @param scope hides the other elements of this release, and refuses them when reading
+ * @param stateScope the same for the state, whose bytes and order must not depend on the version of Jackson
  */
-record RecordSchema(SortedMap<String, String> elements, Scope scope) {
+record RecordSchema(SortedMap<String, String> elements, Scope scope, Scope stateScope) {
 
     /**
      * @param own the elements of this release
@@ -35,7 +36,9 @@ record RecordSchema(SortedMap<String, String> elements, Scope scope) {
         }
         Set<String> hidden = new TreeSet<>(own.keySet());
         hidden.removeAll(elements.keySet());
-        return new RecordSchema(elements, new Scope(Set.copyOf(hidden), true));
+        Scope scope = new Scope(Set.copyOf(hidden), true).in(Scope.Form.REPLICATED);
+        hidden.add(Scope.DECIMAL_FLOATS);
+        return new RecordSchema(elements, scope, new Scope(Set.copyOf(hidden), true).in(Scope.Form.REPLICATED));
     }
 
     private static List<String> conflicts(SortedMap<String, String> inForce, Map<String, String> own) {
@@ -52,12 +55,13 @@ record RecordSchema(SortedMap<String, String> elements, Scope scope) {
             }
         });
         own.forEach((name, ours) -> {
-            if (!inForce.containsKey(name)
-                    && inForce.containsKey(Elements.owner(name))
-                    && Elements.isField(name, ours)
-                    && !own.containsKey(name + Elements.DEFAULT)) {
-                conflicts.add(
-                        name + " is new, so stored data lacks it (give it a @Default, or let it be null or empty)");
+            boolean isOptional = own.containsKey(name + Elements.DEFAULT);
+            if (!inForce.containsKey(Elements.owner(name)) || !Elements.isField(name, ours)) {
+                return;
+            } else if (!inForce.containsKey(name) && !isOptional) {
+                conflicts.add(name + " is new, so stored data lacks it (give it a @Default, or make it an Optional)");
+            } else if (inForce.containsKey(name) && isOptional && !inForce.containsKey(name + Elements.DEFAULT)) {
+                conflicts.add(name + " is required in the cluster, but optional here (add a new field instead)");
             }
         });
         return conflicts;
@@ -70,12 +74,5 @@ record RecordSchema(SortedMap<String, String> elements, Scope scope) {
     /** Whether all of this release is in force. */
     boolean isComplete() {
         return scope.hidden().isEmpty();
-    }
-
-    /** For snapshots and digests, whose bytes must not depend on the version of Jackson. */
-    Scope canonical() {
-        Set<String> hidden = new TreeSet<>(scope.hidden());
-        hidden.add(Scope.DECIMAL_FLOATS);
-        return new Scope(Set.copyOf(hidden), true);
     }
 }

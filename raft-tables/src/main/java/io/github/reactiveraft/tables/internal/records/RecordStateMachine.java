@@ -14,7 +14,6 @@ import io.github.reactiveraft.tables.internal.json.InvalidValueException;
 import io.github.reactiveraft.tables.internal.json.Json;
 import io.github.reactiveraft.tables.internal.json.RecordType;
 import io.github.reactiveraft.tables.internal.json.Scope;
-import io.github.reactiveraft.tables.internal.protocol.JsonMessage;
 import io.github.reactiveraft.tables.internal.protocol.Outcomes;
 import io.github.reactiveraft.tables.internal.protocol.Signature;
 import io.github.reactiveraft.tables.internal.records.RecordDefinition.Handler;
@@ -25,13 +24,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** One replica of a {@code RecordMachine}. It passes requests to their handlers, and keeps the schema in force. */
 public final class RecordStateMachine<S> extends SimpleStateMachine<State<S>, Command<?>, Query<?>, ServiceMessage> {
 
+    private static final Logger LOG = LoggerFactory.getLogger(RecordStateMachine.class);
     private static final ServiceMessage DONE = Outcomes.result(Json.utf8("null"));
 
     private final transient Release<S> release;
+    private transient boolean hasWarnedOfWakeup;
 
     /** What all replicas of one release share. */
     private record Release<S>(
@@ -65,8 +68,10 @@ public final class RecordStateMachine<S> extends SimpleStateMachine<State<S>, Co
                 states,
                 new RequestCodec<>(
                         Command.class,
-                        Stream.concat(signatures(definition.commands()), own).toList()),
-                new RequestCodec<>(Query.class, signatures(definition.queries()).toList()),
+                        Stream.concat(signatures(definition.commands()), own).toList(),
+                        // The log gets the bytes that a client has sent, while validate sees only the record.
+                        Scope.STRICT.in(Scope.Form.REPLICATED)),
+                new RequestCodec<>(Query.class, signatures(definition.queries()).toList(), Scope.STRICT),
                 new OwnCommand.Start(Json.text(states.encode(first))),
                 new OwnCommand.Upgrade(first.schema().elements()));
         return () -> new RecordStateMachine<>(release);
@@ -77,8 +82,7 @@ public final class RecordStateMachine<S> extends SimpleStateMachine<State<S>, Co
     }
 
     @Override
-    public ServiceMessage apply(Command<?> request, ApplyContext<ServiceMessage> context) {
-        Object command = RequestCodec.recordOf(request);
+    public ServiceMessage apply(Command<?> command, ApplyContext<ServiceMessage> context) {
         if (command instanceof OwnCommand.Start start) {
             // Each new leader submits it until it is applied, so it may come twice.
             if (!state().isStarted()) {
@@ -97,8 +101,7 @@ public final class RecordStateMachine<S> extends SimpleStateMachine<State<S>, Co
     }
 
     @Override
-    public ServiceMessage query(Query<?> request) {
-        Object query = RequestCodec.recordOf(request);
+    public ServiceMessage query(Query<?> query) {
         Handler<S> handler = handlerOf(query, release.definition().queries());
         try {
             Object answer = handler.code().apply(query, state().value());
@@ -119,8 +122,7 @@ public final class RecordStateMachine<S> extends SimpleStateMachine<State<S>, Co
 
     /** Lets into the log only what every member can read. The schema only grows, so that stays true. */
     @Override
-    public void validate(Command<?> request) {
-        Object command = RequestCodec.recordOf(request);
+    public void validate(Command<?> command) {
         State<S> state = state();
         if (command instanceof OwnCommand) {
             throw new IllegalArgumentException("Only the leader submits this command");
@@ -132,7 +134,7 @@ public final class RecordStateMachine<S> extends SimpleStateMachine<State<S>, Co
         try {
             Scope scope = state.schema().scope();
             scope.require(elementOf(command));
-            release.commands().read(release.commands().encode(request), scope);
+            release.commands().read(release.commands().encode(command), scope);
         } catch (InvalidValueException hidden) {
             throw new RaftException.NewerVersion(hidden.getMessage() + Outcomes.NOT_YET_TEXT);
         }
@@ -161,17 +163,22 @@ public final class RecordStateMachine<S> extends SimpleStateMachine<State<S>, Co
     }
 
     /** A wakeup is not validated, so it must leave out what older members cannot read. Empty if it has to wait. */
-    private static Optional<Command<?>> inForce(Command<?> command, RecordSchema schema) {
+    private Optional<Command<?>> inForce(Command<?> command, RecordSchema schema) {
         if (schema.isComplete()) {
             return Optional.of(command);
         }
         RecordType type = Signature.of(command.getClass()).request();
         try {
             schema.scope().require(elementOf(command));
-            byte[] json = type.encode(command, schema.scope());
-            return Optional.of(
-                    new RequestCodec.Verbatim(type.decode(json), new JsonMessage(Json.tagged(type.name(), json))));
+            return Optional.of((Command<?>) type.decode(type.encode(command, schema.scope())));
         } catch (InvalidValueException hidden) {
+            if (!hasWarnedOfWakeup) {
+                hasWarnedOfWakeup = true;
+                LOG.warn(
+                        "While this member leads, {} has no wakeups until the cluster switches to this release: {}",
+                        this,
+                        hidden.getMessage());
+            }
             return Optional.empty();
         }
     }

@@ -61,11 +61,13 @@ final class StateCodec<S> implements Codec<StateCodec.State<S>> {
     State<S> upgraded(State<S> state, Map<String, String> elements) {
         Map<String, String> all = new TreeMap<>(state.schema().elements());
         all.putAll(elements);
-        return new State<>(RecordSchema.of(all, own), state.value(), true);
+        RecordSchema schema = RecordSchema.of(all, own);
+        // Its sets must now tell elements apart by the new fields too.
+        return new State<>(schema, freeze(schema, state.value(), null), true);
     }
 
     private S freeze(RecordSchema schema, Object value, @Nullable S previous) {
-        Freezer freezer = new Freezer(schema.scope(), this::warnOfReplaced);
+        Freezer freezer = new Freezer(schema.stateScope(), this::warnOfReplaced);
         return definition.stateClass().cast(freezer.freeze(definition.stateType(), value, previous));
     }
 
@@ -88,7 +90,7 @@ final class StateCodec<S> implements Codec<StateCodec.State<S>> {
                 Json.utf8("{\"in-force\":"),
                 SCHEMA.encode(new OwnCommand.Upgrade(state.schema().elements()), Scope.LENIENT),
                 Json.utf8(",\"state\":"),
-                definition.stateType().encode(state.value(), state.schema().canonical()),
+                definition.stateType().encode(state.value(), state.schema().stateScope()),
                 Json.utf8("}"));
     }
 
@@ -106,6 +108,7 @@ final class StateCodec<S> implements Codec<StateCodec.State<S>> {
                     + " of state machine: run the one that has written the data");
         }
         RecordSchema schema = RecordSchema.of(((OwnCommand.Upgrade) SCHEMA.decode(inForce)).schema(), own);
-        return new State<>(schema, freeze(schema, definition.stateType().decode(value, schema.scope()), null), true);
+        return new State<>(
+                schema, freeze(schema, definition.stateType().decode(value, schema.stateScope()), null), true);
     }
 }
