@@ -70,6 +70,21 @@ final class ComparisonPoint {
         this.command = command;
     }
 
+    private ComparisonPoint(ComparisonPoint last, ComparisonPoint repeated) {
+        this.index = last.index + 1;
+        this.term = last.term;
+        this.timestamp = last.timestamp + 1;
+        this.version = last.version;
+        this.cluster = last.cluster;
+        this.codec = repeated.codec;
+        this.command = repeated.command;
+    }
+
+    /** The same command, as the next entry after another one. */
+    ComparisonPoint repeatedAfter(ComparisonPoint last) {
+        return new ComparisonPoint(last, this);
+    }
+
     long index() {
         return index;
     }

@@ -3,6 +3,7 @@ package io.github.reactiveraft.test.replicas;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -14,9 +15,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /** One walk through two object graphs, side by side, to the first place at which they differ. */
@@ -28,12 +31,18 @@ final class DeepComparison {
     private static final List<String> OPAQUE = List.of("java.", "javax.", "jdk.", "sun.", "reactor.", "org.slf4j.");
 
     private final Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+    private final Set<String> ignored;
     private int depth;
+
+    /** @param ignored the paths that are not compared */
+    DeepComparison(Set<String> ignored) {
+        this.ignored = ignored;
+    }
 
     /** Null if there is no difference. */
     @Nullable
     Difference compare(String path, @Nullable Object left, @Nullable Object right) {
-        if (left == right) {
+        if (left == right || ignored.contains(path)) {
             return null;
         }
         if (left == null || right == null) {
@@ -61,7 +70,16 @@ final class DeepComparison {
             return lists(path, drained(one), drained(other));
         }
         if (left instanceof Collection<?> one && right instanceof Collection<?> other) {
-            return lists(path, List.copyOf(nullsShown(one)), List.copyOf(nullsShown(other)));
+            Difference found = lists(path, List.copyOf(nullsShown(one)), List.copyOf(nullsShown(other)));
+            // Any other collection may be a view of a hash set.
+            boolean hasOrder = one instanceof List || one instanceof Queue || isOrdered(one);
+            return found != null && found.isOrder() && !hasOrder ? null : found;
+        }
+        if (left instanceof AtomicReference<?> one && right instanceof AtomicReference<?> other) {
+            return compare(path, one.get(), other.get());
+        }
+        if (left instanceof ByteBuffer && left.equals(right)) {
+            return null;
         }
         if (left instanceof Optional<?> one && right instanceof Optional<?> other) {
             return compare(path, one.orElse(null), other.orElse(null));

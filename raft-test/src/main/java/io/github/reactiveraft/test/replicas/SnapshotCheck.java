@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.reactivestreams.Publisher;
@@ -29,7 +30,8 @@ final class SnapshotCheck<C, Q, R> {
 
     private final Supplier<? extends StateMachine<C, Q, R>> machines;
     private final List<ComparisonPoint> points;
-    private final List<StateProbe> probes = new ArrayList<>(List.of(new StateProbe.Digest()));
+    private final List<StateProbe> probes =
+            new ArrayList<>(List.of(new StateProbe.Digest(), new StateProbe.NextWakeup()));
     private final boolean isStrict;
 
     /** In real time, for a state machine that uses threads of its own. */
@@ -38,7 +40,9 @@ final class SnapshotCheck<C, Q, R> {
     private final long budgetBytes;
     private final int repeatedCount;
     private long spentBytes;
-    private boolean comparesFields;
+
+    /** The fields that differ between any two instances, such as a connection, and so prove nothing. */
+    private Set<String> incidental = Set.of();
 
     /**
      * @param points the start, and then each command
@@ -54,8 +58,10 @@ final class SnapshotCheck<C, Q, R> {
         this.machines = machines;
         this.points = new ArrayList<>(isStrict ? points : first(points));
         int count = this.points.size();
-        this.repeatedCount = Math.min(REPEATED_COUNT, count - 1);
-        this.points.addAll(List.copyOf(this.points.subList(count - repeatedCount, count)));
+        this.repeatedCount = isStrict ? Math.min(REPEATED_COUNT, count - 1) : 0;
+        for (int i = count - repeatedCount; i < count; i++) {
+            this.points.add(this.points.get(i).repeatedAfter(this.points.get(this.points.size() - 1)));
+        }
         this.probes.addAll(questions);
         this.isStrict = isStrict;
         this.timeout = Duration.ofSeconds(isStrict ? 30 : 0);
@@ -80,6 +86,12 @@ final class SnapshotCheck<C, Q, R> {
         } catch (SnapshotCopier.Failure failure) {
             // A state machine for a test need not have snapshots.
             return isStrict ? Optional.of("The snapshots are wrong: " + failure.getMessage()) : Optional.empty();
+        } catch (RuntimeException | AssertionError | LinkageError thrown) {
+            if (isStrict) {
+                throw thrown;
+            }
+            // The test has not asked for these calls, so it need not be ready for them.
+            return Optional.empty();
         }
     }
 
@@ -91,8 +103,7 @@ final class SnapshotCheck<C, Q, R> {
             ComparisonPoint at = points.get(i - 1);
             ComparisonPoint next = points.get(i);
             if (spentBytes <= budgetBytes * i / points.size() || i == points.size() - repeatedCount) {
-                // Fields that differ between any two instances, such as a connection, prove nothing.
-                comparesFields = isStrict && Difference.between(settled, twin).isEmpty();
+                incidental = isStrict ? Difference.allPaths(settled, twin) : Set.of("");
                 if (!isSame(answers(settled, at), answers(twin, at))) {
                     return;
                 }
@@ -153,13 +164,13 @@ final class SnapshotCheck<C, Q, R> {
     private static Publisher<ByteBuffer> capture(StateMachine<?, ?, ?> machine) {
         try {
             return machine.snapshot();
-        } catch (RuntimeException thrown) {
+        } catch (RuntimeException | AssertionError thrown) {
             return Flux.error(thrown);
         }
     }
 
     private StateMachine<C, Q, R> restored(StateMachine<C, Q, R> machine, Bytes snapshot) {
-        SnapshotCopier.restore(machine, snapshot, timeout);
+        SnapshotCopier.restore(machine, SnapshotCopier.unevenChunks(snapshot), timeout);
         return machine;
     }
 
@@ -176,13 +187,14 @@ final class SnapshotCheck<C, Q, R> {
             StateMachine<C, Q, R> actual,
             ComparisonPoint at,
             Function<Optional<Difference>, String> mistake) {
-        Optional<Difference> part = comparesFields ? Difference.between(expected, actual) : Optional.empty();
+        Optional<Difference> part = Difference.between(expected, actual, incidental);
         Optional<Divergence> seen =
                 Divergence.first(answers(expected, at), NEVER_RESTORED, answers(actual, at), RESTORED);
         if (seen.isPresent()) {
             throw new WrongSnapshot(seen.get().told() + ". " + mistake.apply(Difference.between(expected, actual)));
         } else if (part.isPresent()) {
-            throw new WrongSnapshot("the state after " + at + " does not survive a snapshot. " + mistake.apply(part)
+            throw new WrongSnapshot((at.index() == 0 ? "the initial state" : "the state after " + at)
+                    + " does not survive a snapshot. " + mistake.apply(part)
                     + " If the field is no part of the state, such as a cache, declare it transient.");
         }
     }
@@ -192,8 +204,8 @@ final class SnapshotCheck<C, Q, R> {
         for (StateProbe probe : probes) {
             try {
                 answers.add(probe.ask(machine, at, machines));
-            } catch (RuntimeException thrown) {
-                // An exception of digest() does no harm to a node.
+            } catch (RuntimeException | AssertionError thrown) {
+                // An exception of digest() or query() does no harm to a node.
                 answers.addAll(THROWN);
             }
         }

@@ -5,12 +5,14 @@ import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.api.model.Bytes;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
 import reactor.core.Disposable;
@@ -46,7 +48,7 @@ final class SnapshotCopier {
     /** A machine with a state from a snapshot; empty if it does not take it, or not at once. */
     static <M extends StateMachine<?, ?, ?>> Optional<M> restored(M machine, Bytes state) {
         try {
-            restore(machine, state, Duration.ZERO);
+            restore(machine, state.length() == 0 ? List.of() : List.of(state.buffer()), Duration.ZERO);
             return Optional.of(machine);
         } catch (Failure refused) {
             return Optional.empty();
@@ -59,12 +61,24 @@ final class SnapshotCopier {
                 "snapshot()", Mono.defer(() -> Chunks.join(Flux.from(snapshot))).map(Bytes::copyOf), timeout);
     }
 
+    /** A node cuts a snapshot anywhere, so this cuts it within its first number, and in the middle. */
+    static List<ByteBuffer> unevenChunks(Bytes state) {
+        int[] cuts = IntStream.of(0, 3, state.length() / 2 | 1, state.length())
+                .filter(cut -> cut <= state.length())
+                .sorted()
+                .distinct()
+                .toArray();
+        return IntStream.range(1, cuts.length)
+                .mapToObj(i -> state.buffer().slice().slice(cuts[i - 1], cuts[i] - cuts[i - 1]))
+                .toList();
+    }
+
     /** Throws {@link Failure}. */
-    static void restore(StateMachine<?, ?, ?> machine, Bytes state, Duration timeout) {
-        Flux<ByteBuffer> chunks = state.length() == 0 ? Flux.empty() : Flux.just(state.buffer());
+    static void restore(StateMachine<?, ?, ?> machine, List<ByteBuffer> chunks, Duration timeout) {
         await(
-                "restore() of a snapshot of " + state.length() + " bytes",
-                Mono.defer(() -> machine.restore(chunks)).thenReturn(machine),
+                "restore() of a snapshot in chunks of "
+                        + chunks.stream().map(ByteBuffer::remaining).toList() + " bytes",
+                Mono.defer(() -> machine.restore(Flux.fromIterable(chunks))).thenReturn(machine),
                 timeout);
     }
 

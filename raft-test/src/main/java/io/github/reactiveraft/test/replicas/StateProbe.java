@@ -45,6 +45,17 @@ sealed interface StateProbe {
         }
     }
 
+    /** When the leader is to submit a command by itself. */
+    record NextWakeup() implements StateProbe {
+        @Override
+        public <C, Q, R> Output ask(
+                StateMachine<C, Q, R> machine, ComparisonPoint at, Supplier<? extends StateMachine<C, Q, R>> machines) {
+            return Output.said(
+                    at.name("the time of nextWakeup() behind "),
+                    machine.nextWakeup().map(wakeup -> wakeup.at().toString()).orElse("none"));
+        }
+    }
+
     /**
      * The answer to a query.
      *

@@ -16,6 +16,7 @@ import io.github.reactiveraft.test.SimulatedCluster;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
@@ -24,8 +25,10 @@ import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** A test of a single command, without a query or a restart, finds each kind of wrong snapshot. */
+/** A test of two commands, without a query or a restart, finds each kind of wrong snapshot. */
 class WrongSnapshotsTest {
+
+    private static final AtomicInteger INSTANCE_COUNT = new AtomicInteger();
 
     private static class Numbers implements StateMachine<Long, String, Long> {
         final List<Long> numbers = new ArrayList<>();
@@ -99,7 +102,7 @@ class WrongSnapshotsTest {
     private static final class Failing extends Numbers {
         @Override
         public Publisher<ByteBuffer> snapshot() {
-            throw new UnsupportedOperationException("later");
+            return Flux.error(new AssertionError("later"));
         }
     }
 
@@ -110,7 +113,18 @@ class WrongSnapshotsTest {
         }
     }
 
+    private static final class WholeChunks extends Numbers {
+        @Override
+        public Mono<Void> restore(Flux<ByteBuffer> chunks) {
+            numbers.clear();
+            return chunks.concatMap(chunk -> read(Flux.just(chunk))).then();
+        }
+    }
+
     private static final class Incomplete extends Numbers {
+        /** Differs between any two instances, which must not hide the other field. */
+        final int instance = INSTANCE_COUNT.incrementAndGet();
+
         private long largest;
 
         @Override
@@ -138,6 +152,7 @@ class WrongSnapshotsTest {
     private static void run(Supplier<Numbers> machines, Consumer<RaftClusterSpec> spec) {
         try (RaftCluster<Long, String, Long> cluster = RaftCluster.simulated(machines, spec)) {
             assertThat(cluster.submit(5L).block()).isEqualTo(1);
+            assertThat(cluster.submit(4L).block()).isEqualTo(2);
             cluster.check();
         }
     }
@@ -161,12 +176,17 @@ class WrongSnapshotsTest {
 
     @Test
     void failingSnapshotIsFound() {
-        assertFound(Failing::new, "snapshot() fails with java.lang.UnsupportedOperationException: later");
+        assertFound(Failing::new, "snapshot() fails with java.lang.AssertionError: later");
     }
 
     @Test
     void restoreThatKeepsTheFormerStateIsFound() {
         assertFound(NeverCleared::new, "restore() does not replace field 'numbers'");
+    }
+
+    @Test
+    void restoreThatReliesOnTheChunksIsFound() {
+        assertFound(WholeChunks::new, "fails with java.nio.BufferUnderflowException");
     }
 
     @Test
