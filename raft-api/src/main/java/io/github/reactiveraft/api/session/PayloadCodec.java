@@ -32,10 +32,14 @@ public final class PayloadCodec {
         try {
             bytes = Bytes.of(Objects.requireNonNull(codec.get().encode(value), "the codec returned null"));
         } catch (Throwable thrown) {
-            throw new RaftException.Rejected("Cannot be encoded: " + thrown, thrown);
+            throw new RaftException.Rejected("Cannot be encoded: " + thrown + by(codec), thrown);
         }
         checkSize(bytes);
         return bytes;
+    }
+
+    private static String by(Supplier<?> codec) {
+        return codec instanceof NamedCodec<?> named ? ", in the " + named.name() : "";
     }
 
     /**
@@ -78,7 +82,7 @@ public final class PayloadCodec {
         try {
             return codec.get().decode(bytes.buffer());
         } catch (Throwable thrown) {
-            throw new RaftException.Rejected("Cannot be decoded: " + thrown, thrown);
+            throw new RaftException.Rejected("Cannot be decoded: " + thrown + by(codec), thrown);
         }
     }
 
@@ -86,7 +90,7 @@ public final class PayloadCodec {
     public <T> T decodeResult(Supplier<Codec<T>> codec, Bytes bytes) {
         T result = decode(codec, bytes);
         if (result == null) {
-            throw new RaftException.Rejected("Cannot be decoded: the codec returned null", null);
+            throw new RaftException.Rejected("Cannot be decoded: the codec returned null" + by(codec), null);
         }
         return result;
     }
@@ -99,7 +103,8 @@ public final class PayloadCodec {
         try {
             return encode(codec, result);
         } catch (RaftException unsendable) {
-            throw new RaftException.ResultLost("Done, but the result cannot be sent", unsendable);
+            throw new RaftException.ResultLost(
+                    "Done, but the result cannot be sent: " + unsendable.getMessage(), unsendable);
         }
     }
 
@@ -108,7 +113,8 @@ public final class PayloadCodec {
         try {
             return decodeResult(codec, result);
         } catch (RaftException unreadable) {
-            throw new RaftException.ResultLost("Done, but the result is unreadable", unreadable);
+            throw new RaftException.ResultLost(
+                    "Done, but the result is unreadable: " + unreadable.getMessage(), unreadable);
         }
     }
 }

@@ -40,9 +40,9 @@ final class RemoteCalls<C, Q, R> {
             Retries retries,
             ClientBounds bounds,
             ClientBudget budget) {
-        this.commandCodec = codecs::commandCodec;
-        this.queryCodec = codecs::queryCodec;
-        this.resultCodec = codecs::resultCodec;
+        this.commandCodec = NamedCodec.commands(codecs);
+        this.queryCodec = NamedCodec.queries(codecs);
+        this.resultCodec = NamedCodec.results(codecs);
         this.attachment = attachment;
         this.binding = binding;
         this.retries = retries;

@@ -8,6 +8,7 @@ import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.api.model.EntryBatch;
 import io.github.reactiveraft.api.model.Proposal;
 import io.github.reactiveraft.api.model.Ticket;
+import io.github.reactiveraft.api.session.NamedCodec;
 import io.github.reactiveraft.api.session.UserCodeGuard;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -102,8 +103,8 @@ public final class Replica<C, R> {
     /**
      * Applies the next committed entry.
      *
-     * @throws IllegalStateException if the state machine threw anything, even an Error: this replica must not be used
-     *     any more
+     * @throws IllegalStateException if the state machine or its command codec threw anything, even an Error: this
+     *     replica must not be used any more
      */
     public Applied<R> apply(EntryBatch batch, long index) {
         sessions.expire(batch.timestamp(index));
@@ -215,13 +216,24 @@ public final class Replica<C, R> {
             beforeChange.run();
             isInBatch = true;
         }
+        C command = decode(batch, index);
         try {
-            C command = parts.decode(batch.payload(index), machine.commandCodec());
             @Nullable R result = machine.apply(command, context);
             return Applied.executed(result, context.changes());
         } catch (Throwable thrown) {
             throw new IllegalStateException(
                     "The state machine threw at index " + index + " of term " + batch.term(index) + ": " + thrown,
+                    thrown);
+        }
+    }
+
+    private C decode(EntryBatch batch, long index) {
+        try {
+            return parts.decode(batch.payload(index), machine.commandCodec());
+        } catch (Throwable thrown) {
+            throw new IllegalStateException(
+                    "The " + NamedCodec.commands(machine).name() + " cannot decode the entry at index " + index
+                            + " of term " + batch.term(index) + ": " + thrown,
                     thrown);
         }
     }

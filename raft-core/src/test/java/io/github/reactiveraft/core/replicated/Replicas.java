@@ -96,7 +96,7 @@ final class Replicas {
     }
 
     /** Answers with the sum, and tells watchers. 13 has no encoding. */
-    private static final class Sum implements StateMachine<Long, Long, Long> {
+    static final class Sum implements StateMachine<Long, Long, Long> {
 
         private long sum;
 

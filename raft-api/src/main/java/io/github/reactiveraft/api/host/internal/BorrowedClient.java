@@ -11,6 +11,7 @@ import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.ReadMode;
 import io.github.reactiveraft.api.WatchPosition;
 import io.github.reactiveraft.api.session.CommandWindow;
+import io.github.reactiveraft.api.session.NamedCodec;
 import io.github.reactiveraft.api.session.PayloadCodec;
 import io.github.reactiveraft.api.session.TakeUntil;
 import io.github.reactiveraft.api.session.UserCodeGuard;
@@ -45,7 +46,8 @@ final class BorrowedClient<C, Q, R> implements RaftClient<C, Q, R> {
 
     @Override
     public Mono<R> submit(C command) {
-        return call(command, callers::commandCodec, owners::commandCodec, owner::submit, this::commandResult);
+        return call(
+                command, NamedCodec.commands(callers), NamedCodec.commands(owners), owner::submit, this::commandResult);
     }
 
     @Override
@@ -55,7 +57,12 @@ final class BorrowedClient<C, Q, R> implements RaftClient<C, Q, R> {
 
     @Override
     public Mono<R> read(Q query, ReadMode mode) {
-        return call(query, callers::queryCodec, owners::queryCodec, own -> owner.read(own, mode), this::result);
+        return call(
+                query,
+                NamedCodec.queries(callers),
+                NamedCodec.queries(owners),
+                own -> owner.read(own, mode),
+                this::result);
     }
 
     /**
@@ -92,7 +99,7 @@ final class BorrowedClient<C, Q, R> implements RaftClient<C, Q, R> {
     private R result(Object own) {
         return callers.resultCodec().equals(owners.resultCodec())
                 ? (R) own
-                : PAYLOADS.decodeResult(callers::resultCodec, PAYLOADS.encode(owners::resultCodec, own));
+                : PAYLOADS.decodeResult(NamedCodec.results(callers), PAYLOADS.encode(NamedCodec.results(owners), own));
     }
 
     @Override

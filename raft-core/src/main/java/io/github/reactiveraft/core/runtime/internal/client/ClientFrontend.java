@@ -13,6 +13,7 @@ import io.github.reactiveraft.api.model.RaftRequest.Forward;
 import io.github.reactiveraft.api.model.RaftResponse;
 import io.github.reactiveraft.api.model.Ticket;
 import io.github.reactiveraft.api.session.CommandSession;
+import io.github.reactiveraft.api.session.NamedCodec;
 import io.github.reactiveraft.api.session.Pauses;
 import io.github.reactiveraft.api.session.PayloadCodec;
 import io.github.reactiveraft.api.session.Retries;
@@ -81,8 +82,8 @@ public final class ClientFrontend<C, Q, R> {
         this.observer = observer;
         this.versions = new VersionGate<>(machine, commandVersions);
         this.settings = group.settings();
-        this.commandCodec = machine::commandCodec;
-        this.resultCodec = machine::resultCodec;
+        this.commandCodec = NamedCodec.commands(machine);
+        this.resultCodec = NamedCodec.results(machine);
         this.unshared = result -> PayloadCodec.unshared(resultCodec, result);
         this.payloads = new PayloadCodec(settings.limits().entryBytes());
         this.admission = new CommandAdmission(group, this::refusal);

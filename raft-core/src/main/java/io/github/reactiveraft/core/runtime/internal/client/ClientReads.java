@@ -9,6 +9,7 @@ import io.github.reactiveraft.api.ReadToken;
 import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.session.Admission;
+import io.github.reactiveraft.api.session.NamedCodec;
 import io.github.reactiveraft.api.session.PayloadCodec;
 import io.github.reactiveraft.api.session.Retries;
 import io.github.reactiveraft.api.spi.BatchItem;
@@ -72,8 +73,8 @@ public final class ClientReads<Q, R> {
         this.loop = loop;
         this.rounds = QueryRounds.of(group, machine, statuses);
         this.state = rounds == null ? machine::query : rounds::query;
-        this.queryCodec = machine::queryCodec;
-        this.resultCodec = machine::resultCodec;
+        this.queryCodec = NamedCodec.queries(machine);
+        this.resultCodec = NamedCodec.results(machine);
         this.unshared = answer -> PayloadCodec.unshared(resultCodec, answer);
         this.payloads = new PayloadCodec(group.limits().entryBytes());
         this.forwarding = forwarding;

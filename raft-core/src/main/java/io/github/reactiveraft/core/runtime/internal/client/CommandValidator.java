@@ -5,6 +5,7 @@ import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.api.model.Bytes;
+import io.github.reactiveraft.api.session.NamedCodec;
 import io.github.reactiveraft.api.session.PayloadCodec;
 import io.github.reactiveraft.core.runtime.internal.loop.RaftLoop;
 import java.util.function.Supplier;
@@ -26,7 +27,7 @@ final class CommandValidator<C> {
     CommandValidator(NodeId self, StateMachine<C, ?, ?> machine, PayloadCodec payloads, RaftLoop loop) {
         this.self = self;
         this.machine = machine;
-        this.commandCodec = machine::commandCodec;
+        this.commandCodec = NamedCodec.commands(machine);
         this.payloads = payloads;
         this.loop = loop;
     }

@@ -10,6 +10,7 @@ import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.api.model.Proposal;
 import io.github.reactiveraft.api.model.RaftResponse;
+import io.github.reactiveraft.api.session.NamedCodec;
 import io.github.reactiveraft.api.spi.PeerReply;
 import io.github.reactiveraft.core.runtime.internal.client.ProposalQueue;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
@@ -83,7 +84,7 @@ public final class UpgradeCommandSwitch<C> {
             return;
         }
         command = next;
-        byte[] encoded = next.isEmpty() ? new byte[0] : machine.commandCodec().encode(next.get());
+        byte[] encoded = next.isEmpty() ? new byte[0] : encode(next.get());
         payload = Bytes.of(encoded);
         offer = next.isEmpty()
                 ? Bytes.empty()
@@ -92,6 +93,16 @@ public final class UpgradeCommandSwitch<C> {
                         .put(encoded)
                         .array());
         hasCommand.emitNext(next.isPresent(), Sinks.EmitFailureHandler.FAIL_FAST);
+    }
+
+    private byte[] encode(C next) {
+        try {
+            return machine.commandCodec().encode(next);
+        } catch (RuntimeException thrown) {
+            throw new IllegalStateException(
+                    "The " + NamedCodec.commands(machine).name() + " cannot encode the upgrade command: " + thrown,
+                    thrown);
+        }
     }
 
     /** The answer to {@link MessageType#UPGRADE_COMMAND}; from any thread. */

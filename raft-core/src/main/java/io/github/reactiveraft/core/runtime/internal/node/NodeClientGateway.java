@@ -21,6 +21,7 @@ import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.api.model.Ticket;
 import io.github.reactiveraft.api.session.MemberReport;
+import io.github.reactiveraft.api.session.NamedCodec;
 import io.github.reactiveraft.api.session.PayloadCodec;
 import io.github.reactiveraft.api.session.UserCodeGuard;
 import io.github.reactiveraft.api.spi.BatchItem;
@@ -53,7 +54,8 @@ import reactor.core.publisher.Sinks;
 /** The node as clients in other processes see it: all values are encoded, and each client has its own session. */
 public final class NodeClientGateway<C, Q, R> implements ClientGateway, MemberReport.Source {
 
-    private final StateMachine<C, Q, R> machine;
+    private final NamedCodec<Q> queryCodec;
+    private final NamedCodec<R> resultCodec;
     private final ClientFrontend<C, Q, R> frontend;
     private final WatchRegistry<R> watches;
     private final StaleWatchGuard staleWatches;
@@ -82,7 +84,8 @@ public final class NodeClientGateway<C, Q, R> implements ClientGateway, MemberRe
             Reporter reporter,
             OperatorRequests operators,
             LongSupplier applyLag) {
-        this.machine = machine;
+        this.queryCodec = NamedCodec.queries(machine);
+        this.resultCodec = NamedCodec.results(machine);
         this.frontend = frontend;
         this.watches = watches;
         this.publisher = publisher;
@@ -119,9 +122,9 @@ public final class NodeClientGateway<C, Q, R> implements ClientGateway, MemberRe
                     "The query is too large for the heap of a member: send less at once, or raise -Xmx on the members",
                     null));
         }
-        return UserCodeGuard.around(meters.read(Mono.defer(
-                        () -> frontend.reads().readOnce(payloads.decode(machine::queryCodec, query), mode)))
-                .map(answer -> payloads.encode(machine::resultCodec, answer)));
+        return UserCodeGuard.around(meters.read(
+                        Mono.defer(() -> frontend.reads().readOnce(payloads.decode(queryCodec, query), mode)))
+                .map(answer -> payloads.encode(resultCodec, answer)));
     }
 
     @Override
@@ -180,7 +183,12 @@ public final class NodeClientGateway<C, Q, R> implements ClientGateway, MemberRe
     }
 
     private Change<Bytes> encoded(Change<R> change) {
-        return new Change<>(change.index(), payloads.encode(machine::resultCodec, change.value()), change.position());
+        try {
+            return new Change<>(change.index(), payloads.encode(resultCodec, change.value()), change.position());
+        } catch (RaftException.Rejected unsendable) {
+            throw new RaftException.Rejected(
+                    unsendable.getMessage() + ", for a change at index " + change.index(), unsendable.getCause());
+        }
     }
 
     @Override

@@ -102,29 +102,32 @@ public final class StateDigests<R> {
         last = null;
         takenAt = group.time().nanos();
         EntryId entry = new EntryId(lastTerm, lastIndex);
+        String culprit = "digest()";
         try {
-            Digest digest = new Digest(entry.index(), true, value(entry, applied));
+            Value value = new Value().add(entry.index()).add(entry.term());
+            replica.digest(value::add);
+            culprit = "the result codec";
+            addOutput(value, applied);
             digesting.succeeded();
-            return digest;
+            return new Digest(entry.index(), true, value.value());
         } catch (Throwable thrown) {
             digesting.failed(
-                    "has no digest of its state, and cannot tell whether it is that of the others: correct digest() or the result codec, which has thrown "
-                            + thrown.getClass().getName(),
+                    "has no digest of its state, and cannot tell whether it is that of the others: correct "
+                            + culprit + ", which has thrown "
+                            + thrown.getClass().getName() + " at index "
+                            + entry.index() + " of term " + entry.term(),
                     thrown);
             return null;
         }
     }
 
     /** Leaves out the result of a repeated command, because replicas that did not execute it need not know it. */
-    private long value(EntryId entry, Applied<R> applied) {
-        Value digest = new Value().add(entry.index()).add(entry.term());
-        replica.digest(digest::add);
+    private void addOutput(Value digest, Applied<R> applied) {
         R result = applied.result();
         if (applied.kind() == Applied.Kind.EXECUTED && result != null) {
             digest.add(results.encode(result));
         }
         applied.changes().forEach(change -> digest.add(results.encode(change.value())));
-        return digest.value();
     }
 
     /** Publishes what {@link #take} has returned; on the loop only. */
