@@ -30,7 +30,8 @@ import org.jspecify.annotations.Nullable;
  * @param digestEntryCount the number of entries between two comparisons of the replicas' {@link StateMachine#digest}, 1
  *     to 1,000,000,000, default 10,000; 0 turns comparisons off. Replicas also compare within a minute of each command,
  *     and one that differs from the majority stops. The value should be the same on every node, because only digests of
- *     the same index are compared
+ *     the same index are compared. Unless it is 0, a restored state is also compared with the digest in its snapshot. A
+ *     start with 0 makes those digests void for good
  * @param isJoining whether the node, at its first start, waits until a running cluster adds it, see
  *     {@link RaftAdmin#changeMembers}
  * @param readmitsEmptyMembers whether a member that comes back without its data is re-added automatically, see
@@ -267,7 +268,10 @@ public record RaftSettings(
             return this;
         }
 
-        /** Sets after how many entries replicas compare digests of their states, 0 for never. */
+        /**
+         * Sets after how many entries replicas compare digests of their states. 0 turns that off, and also the check of
+         * restored snapshots.
+         */
         public Spec digests(int entryCount) {
             this.digestEntryCount = entryCount;
             return this;

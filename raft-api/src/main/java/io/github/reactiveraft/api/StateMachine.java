@@ -78,12 +78,15 @@ public interface StateMachine<C, Q, R> extends Codecs<C, Q, R> {
 
     /**
      * A checksum of the state. Replicas compare it at regular indexes, and one that differs from a majority stops
-     * ({@link RaftSettings#digestEntryCount}).
+     * ({@link RaftSettings#digestEntryCount}). The number is also stored with each {@link #snapshot}. A node that has
+     * another one after {@link #restore} stops with {@link RaftException.Fatal}, or logs a warning if the state comes
+     * from a backup.
      *
      * <p>Equal states must give equal numbers on every replica, also after a restore from a snapshot, and in every
      * version of Java and of the application: use {@code hashCode} only where its value is specified. To change the
-     * calculation, turn digests off during the upgrade. The method must be fast and change nothing: for a large state,
-     * update the number with each command. An exception skips this comparison and does no harm to the node.
+     * calculation, turn digests off on every node during the upgrade, which makes the stored numbers void. The method
+     * must be fast and change nothing: for a large state, update the number with each command. An exception skips this
+     * comparison and does no harm to the node.
      *
      * <p>The comparison also covers the result and the changes of the one command at the compared index. So it finds
      * some differences even if you do not override this method, but not those in the output of other commands.

@@ -32,6 +32,7 @@ import io.github.reactiveraft.core.runtime.internal.history.ForcedRecovery;
 import io.github.reactiveraft.core.runtime.internal.identity.StoredBinding;
 import io.github.reactiveraft.core.runtime.internal.log.LogMemberships;
 import io.github.reactiveraft.core.runtime.internal.state.LogCompaction;
+import io.github.reactiveraft.core.runtime.internal.state.SnapshotDigests;
 import io.github.reactiveraft.core.storage.RaftStorage;
 import io.github.reactiveraft.core.warmup.internal.FailOverWarmUp;
 import java.nio.file.Path;
@@ -287,6 +288,7 @@ public final class RaftServer<C, Q, R> {
                 RaftLimits.MOST_ENTRY_BYTES);
         return warmUp(parts)
                 .then(parts.onIo(() -> LogMemberships.complete(parts.storage().open(identity), parts.storage())))
+                .delayUntil(locked -> SnapshotDigests.prepare(group, GroupStorage.of(parts)))
                 .delayUntil(locked ->
                         group.files().open(parts, machine, setup.codec, places).then(clear(group.threads())))
                 .flatMap(found -> ForcedRecovery.complete(group, GroupStorage.of(parts), found, machine, setup.options))

@@ -2,6 +2,7 @@ package io.github.reactiveraft.test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftLimits;
@@ -17,11 +18,16 @@ import io.github.reactiveraft.api.host.HostAdmin;
 import io.github.reactiveraft.test.disk.CrashDisk;
 import io.github.reactiveraft.test.sim.SimGroup;
 import io.github.reactiveraft.test.sim.SimHostDirectory;
+import io.github.reactiveraft.test.sim.SimHosts;
 import io.github.reactiveraft.test.sim.SimProcess;
+import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.reactivestreams.Publisher;
 import reactor.core.publisher.Flux;
@@ -162,6 +168,45 @@ class HostRestartTest {
                 .isEqualTo(group().checks().committed().lastIndex());
         assertCatchesUp(follower);
         assertThat(node(follower).status().term()).isEqualTo(term);
+    }
+
+    @Test
+    void replicaThatRestoresAnotherStateStopsOnceAndKeepsItsFiles() {
+        List<String> events = new ArrayList<>();
+        hosts.simulator().listen(new SimHosts.Listener() {
+            @Override
+            public void onFailure(NodeId host, @Nullable GroupId group, Throwable cause) {
+                events.add(group + ": " + cause.getMessage());
+            }
+
+            @Override
+            public void onDeleting(NodeId host, GroupId group) {
+                events.add("deleted");
+            }
+        });
+        run(admin.createGroup(A).thenMany(admin.awaitBalance()));
+        addOnes(2 * SNAPSHOT_ENTRIES);
+        hosts.advance(Duration.ofSeconds(2));
+        String follower = crashAFollower();
+        hosts.simulator().host(follower).install(Map.of("sum", group -> new Sum() {
+            @Override
+            public Mono<Void> restore(Flux<ByteBuffer> chunks) {
+                return chunks.then();
+            }
+        }));
+
+        hosts.restart(follower);
+        hosts.advance(Duration.ofMinutes(1));
+
+        assertThat(events)
+                .singleElement()
+                .asString()
+                .startsWith(id().toString())
+                .contains("digest-entries=0");
+        hosts.crash(follower);
+        hosts.simulator().host(follower).install(Map.of("sum", group -> new Sum()));
+        hosts.restart(follower);
+        assertCatchesUp(follower);
     }
 
     @Test

@@ -14,6 +14,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -36,6 +37,7 @@ public final class Replica<C, R> {
     private final StateMachine<C, ?, R> machine;
     private final Codec<R> results;
     private final Runnable beforeChange;
+    private final boolean usesDigests;
     private SessionTable<R> sessions = new SessionTable<>();
     private final int understoodVersion;
     private final @Nullable LeaderExecution execution;
@@ -44,6 +46,7 @@ public final class Replica<C, R> {
     private boolean isInBatch;
     private volatile int commandVersion = 1;
     private volatile @Nullable ClusterIdentity cluster;
+    private volatile @Nullable SnapshotDigest restoredDigest;
 
     public Replica(StateMachine<C, ?, R> machine) {
         this(machine, () -> {});
@@ -51,7 +54,13 @@ public final class Replica<C, R> {
 
     /** @param beforeChange runs before the state machine restores a snapshot, and before it applies commands */
     public Replica(StateMachine<C, ?, R> machine, Runnable beforeChange) {
+        this(machine, beforeChange, false);
+    }
+
+    /** @param usesDigests whether it writes a {@link SnapshotDigest} into snapshots, and reads it from them */
+    public Replica(StateMachine<C, ?, R> machine, Runnable beforeChange, boolean usesDigests) {
         this.beforeChange = beforeChange;
+        this.usesDigests = usesDigests;
         this.machine = machine;
         this.results = machine.resultCodec();
         this.understoodVersion = machine.commandVersion();
@@ -245,7 +254,8 @@ public final class Replica<C, R> {
 
     /** Captures what comes before the state in a snapshot. */
     public Publisher<ByteBuffer> sessions() {
-        return new SessionSnapshotFormat<>(results).chunks(sessions, commandVersion, cluster);
+        long digest = usesDigests ? stateDigest().orElse(0) : 0;
+        return new SessionSnapshotFormat<>(results).chunks(sessions, commandVersion, cluster, digest);
     }
 
     private Publisher<ByteBuffer> state() {
@@ -278,6 +288,7 @@ public final class Replica<C, R> {
                     parts.clear();
                     sessions = reader.table();
                     cluster = reader.cluster();
+                    restoredDigest = usesDigests ? reader.digest() : null;
                     switchTo(reader.commandVersion());
                 }));
     }
@@ -291,6 +302,20 @@ public final class Replica<C, R> {
             return Mono.firstWithSignal(UserCodeGuard.from(restored).then(), thrownWithin.asMono());
         } catch (Throwable thrown) {
             return Mono.error(thrown);
+        }
+    }
+
+    /** The digest of the snapshot that was restored last; empty if there is nothing to compare the state with. */
+    public Optional<SnapshotDigest> restoredDigest() {
+        return Optional.ofNullable(restoredDigest).filter(digest -> digest.check() != SnapshotDigest.Check.VOID);
+    }
+
+    /** The state machine's own digest; empty if that throws, which the next comparison with the peers reports. */
+    public OptionalLong stateDigest() {
+        try {
+            return OptionalLong.of(machine.digest());
+        } catch (Throwable skipsTheComparison) {
+            return OptionalLong.empty();
         }
     }
 

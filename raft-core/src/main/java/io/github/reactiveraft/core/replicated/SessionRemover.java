@@ -6,7 +6,7 @@ import java.util.function.Consumer;
 
 /**
  * Copies a snapshot without its sessions, however it is cut into chunks. The first block of the
- * {@link SessionSnapshotFormat} and the application's state stay as they are.
+ * {@link SessionSnapshotFormat}, the {@link SnapshotDigest} and the application's state stay.
  */
 public final class SessionRemover {
 
@@ -14,10 +14,13 @@ public final class SessionRemover {
         MAGIC,
         FIRST_LENGTH,
         LENGTH,
+        /** A session without replies, or the digest. */
+        SHORT_BLOCK,
         STATE
     }
 
     private final Consumer<ByteBuffer> output;
+    private final boolean isBackup;
 
     private ByteBuffer field = ByteBuffer.allocate(Long.BYTES);
     private Stage stage = Stage.MAGIC;
@@ -28,7 +31,13 @@ public final class SessionRemover {
     private boolean isKept;
 
     public SessionRemover(Consumer<ByteBuffer> output) {
+        this(output, false);
+    }
+
+    /** @param isBackup whether the digest becomes {@link SnapshotDigest.Check#ADVISORY} */
+    public SessionRemover(Consumer<ByteBuffer> output, boolean isBackup) {
         this.output = output;
+        this.isBackup = isBackup;
     }
 
     public void accept(ByteBuffer chunk) {
@@ -43,7 +52,8 @@ public final class SessionRemover {
                 blockBytes -= length;
             } else if (!field.put(chunk.get()).hasRemaining()) {
                 advance(field.flip().order(ByteOrder.LITTLE_ENDIAN));
-                field = ByteBuffer.allocate(Integer.BYTES);
+                field = ByteBuffer.allocate(
+                        stage == Stage.SHORT_BLOCK ? SessionSnapshotFormat.SESSION_BYTES : Integer.BYTES);
             }
         }
         output.accept(chunk);
@@ -53,6 +63,13 @@ public final class SessionRemover {
         if (stage == Stage.MAGIC) {
             isKept = true;
             stage = whole.getLong(0) == SessionSnapshotFormat.MAGIC ? Stage.FIRST_LENGTH : Stage.STATE;
+        } else if (stage == Stage.SHORT_BLOCK) {
+            isKept = false;
+            stage = Stage.LENGTH;
+            keepIfDigest(whole);
+        } else if (stage == Stage.LENGTH && whole.getInt(0) == SessionSnapshotFormat.SESSION_BYTES) {
+            isKept = false;
+            stage = Stage.SHORT_BLOCK;
         } else {
             blockBytes = Integer.toUnsignedLong(whole.getInt(0));
             isKept = stage == Stage.FIRST_LENGTH || blockBytes == 0;
@@ -60,6 +77,13 @@ public final class SessionRemover {
         }
         if (isKept) {
             output.accept(whole);
+        }
+    }
+
+    private void keepIfDigest(ByteBuffer contents) {
+        SnapshotDigest digest = SnapshotDigest.read(contents);
+        if (digest != null && digest.check() != SnapshotDigest.Check.VOID) {
+            output.accept((isBackup ? digest.with(SnapshotDigest.Check.ADVISORY) : digest).block());
         }
     }
 

@@ -17,6 +17,7 @@ import reactor.core.publisher.Mono;
  * <pre>
  * magic i64   then blocks: length u32, contents   and at last a length of 0
  * first block: timeout i64   command version i32, unless it is 1 and nothing follows   cluster identity, if any
+ * a block with a {@link SnapshotDigest}, if there is one
  * one block for each session, the least recently used first:
  *     id i64   last heard i64   unanswered i64   then for each reply, ascending:
  *     sequence i64   length i32, -1 for none   result
@@ -48,6 +49,12 @@ final class SessionSnapshotFormat<R> {
 
     /** Captures the sessions now, and encodes them chunk by chunk on request, on any thread. */
     Flux<ByteBuffer> chunks(SessionTable<R> sessions, int commandVersion, @Nullable ClusterIdentity cluster) {
+        return chunks(sessions, commandVersion, cluster, 0);
+    }
+
+    /** The same with the digest of the state, unless that is 0. */
+    Flux<ByteBuffer> chunks(
+            SessionTable<R> sessions, int commandVersion, @Nullable ClusterIdentity cluster, long digest) {
         int length = cluster != null ? FULL_START_BYTES : Long.BYTES + (commandVersion == 1 ? 0 : Integer.BYTES);
         ByteBuffer start = buffer(Long.BYTES + Integer.BYTES + length)
                 .putLong(MAGIC)
@@ -63,7 +70,10 @@ final class SessionSnapshotFormat<R> {
         List<SessionCopy<R>> captured =
                 sessions.oldestFirst().stream().map(SessionCopy::of).toList();
         ByteBuffer end = buffer(Integer.BYTES).putInt(0).flip();
-        return Flux.concat(Mono.just(start), Flux.fromIterable(captured).concatMap(this::block, 0), Mono.just(end))
+        Flux<ByteBuffer> head = digest == 0
+                ? Flux.just(start)
+                : Flux.just(start, new SnapshotDigest(digest, SnapshotDigest.Check.REQUIRED).block());
+        return Flux.concat(head, Flux.fromIterable(captured).concatMap(this::block, 0), Mono.just(end))
                 .as(SessionSnapshotFormat::joinSmall);
     }
 

@@ -28,6 +28,7 @@ final class SessionSnapshotReader<R> {
     private boolean hasTimeout;
     private int commandVersion = 1;
     private @Nullable ClusterIdentity cluster;
+    private @Nullable SnapshotDigest digest;
 
     // Of the session that is being read.
     private Session<R> session = new Session<>(0, 0);
@@ -104,12 +105,7 @@ final class SessionSnapshotReader<R> {
                 hasTimeout = true;
                 expect(Stage.LENGTH, Integer.BYTES);
             }
-            case SESSION -> {
-                session = new Session<>(whole.getLong(), whole.getLong());
-                session.replies().forgetBefore(whole.getLong());
-                sequence = session.replies().unanswered() - 1;
-                expectReply();
-            }
+            case SESSION -> beginSession(whole);
             case REPLY -> beginReply(whole.getLong(), whole.getInt());
             case RESULT -> addToResult(Arrays.copyOf(part, wanted));
             case DONE -> throw new IllegalStateException("The sessions have already ended");
@@ -128,6 +124,19 @@ final class SessionSnapshotReader<R> {
         } else {
             expect(Stage.TIMEOUT, length);
         }
+    }
+
+    private void beginSession(ByteBuffer header) {
+        SnapshotDigest found = sessionBytesLeft == 0 ? SnapshotDigest.read(header) : null;
+        if (found != null) {
+            digest = found;
+            expect(Stage.LENGTH, Integer.BYTES);
+            return;
+        }
+        session = new Session<>(header.getLong(), header.getLong());
+        session.replies().forgetBefore(header.getLong());
+        sequence = session.replies().unanswered() - 1;
+        expectReply();
     }
 
     private void expectReply() {
@@ -197,6 +206,12 @@ final class SessionSnapshotReader<R> {
     /** The version in force; known before any of the application's state. */
     int commandVersion() {
         return commandVersion;
+    }
+
+    /** Null if the snapshot has none. */
+    @Nullable
+    SnapshotDigest digest() {
+        return digest;
     }
 
     /** The identity of the cluster; null if it had none. */

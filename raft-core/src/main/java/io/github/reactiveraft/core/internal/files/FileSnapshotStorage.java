@@ -1,7 +1,6 @@
 package io.github.reactiveraft.core.internal.files;
 
 import io.github.reactiveraft.api.model.SnapshotMeta;
-import io.github.reactiveraft.api.spi.SnapshotStorage;
 import io.github.reactiveraft.api.spi.StorageException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -10,7 +9,7 @@ import java.util.Optional;
  * A storage that also keeps snapshots of files, which share the files that they have in common. The image of such a
  * snapshot ends with the content of its files, and the offset of its receiver jumps over what is here already.
  */
-public interface FileSnapshotStorage extends SnapshotStorage {
+public interface FileSnapshotStorage extends RewritableSnapshots {
 
     /** Where the storage is, if that is in a real file system. */
     Optional<Path> directory();

@@ -85,7 +85,7 @@ public final class BackupRestorer {
                     owner,
                     identity,
                     firstSnapshot(reader.header()),
-                    writer -> copy(reader, new FirstSnapshotWriter(identity, writer), progress));
+                    writer -> copy(reader, new FirstSnapshotWriter(identity, writer, true), progress));
             return identity;
         } catch (IOException e) {
             throw BackupFiles.failed("Restoring " + backup.file() + " into " + disk.locate(""), e);

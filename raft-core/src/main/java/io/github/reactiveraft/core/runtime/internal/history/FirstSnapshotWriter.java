@@ -31,10 +31,14 @@ public final class FirstSnapshotWriter {
     private final SnapshotHeaderCollector start = new SnapshotHeaderCollector();
     private final SessionRemover sessions;
 
-    /** The caller finishes or discards the writer. */
-    public FirstSnapshotWriter(ClusterIdentity identity, SnapshotWriter writer) {
+    /**
+     * The caller finishes or discards the writer.
+     *
+     * @param isBackup whether the state comes from a backup, for which another digest causes only a warning
+     */
+    public FirstSnapshotWriter(ClusterIdentity identity, SnapshotWriter writer, boolean isBackup) {
         this.identity = identity;
-        this.sessions = new SessionRemover(writer::write);
+        this.sessions = new SessionRemover(writer::write, isBackup);
     }
 
     /**

@@ -23,6 +23,7 @@ import io.github.reactiveraft.core.runtime.internal.group.GroupStorage;
 import io.github.reactiveraft.core.runtime.internal.identity.ClusterOptions;
 import io.github.reactiveraft.core.runtime.internal.loop.Throttle;
 import io.github.reactiveraft.core.runtime.internal.state.SnapshotCatalog;
+import io.github.reactiveraft.core.runtime.internal.state.SnapshotDigests;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Objects;
@@ -89,13 +90,15 @@ public final class ForcedRecovery {
         if (!isDue(group.self(), found)) {
             return Mono.just(found);
         }
+        boolean usesDigests = SnapshotDigests.areUsed(group, storage);
         return storage.onIo(() -> storage.log()
                         .clusterIdentity()
                         .filter(ids ->
                                 options.maxFeatureLevel() > 0 || ids.read().isPresent()))
                 .flatMap(Mono::justOrEmpty)
                 .publishOn(group.loop())
-                .flatMap(ids -> new ForcedRecovery(group, storage, found, ids, new Replica<>(machine))
+                .flatMap(ids -> new ForcedRecovery(
+                                group, storage, found, ids, new Replica<>(machine, () -> {}, usesDigests))
                         .run()
                         // After a success, every start begins by restoring the new snapshot.
                         .doOnError(failure -> group.use().changing())
@@ -138,7 +141,9 @@ public final class ForcedRecovery {
         return snapshot == null
                 ? Mono.empty()
                 : new SnapshotCatalog(group, storage, snapshot, new Throttle(group, storage, () -> 0))
-                        .restore(snapshot, replica);
+                        .restore(snapshot, replica)
+                        .then(group.threads().change(() -> SnapshotDigests.check(group, snapshot, replica)))
+                        .then();
     }
 
     private long apply(EntryBatch entries) {
@@ -165,7 +170,7 @@ public final class ForcedRecovery {
 
     private Mono<Recovered> startHistory(ClusterIdentity identity, Flux<ByteBuffer> state) {
         return storage.onIo(() -> storage.log().snapshots().create(first))
-                .flatMap(writer -> stage(state, new FirstSnapshotWriter(identity, writer), writer))
+                .flatMap(writer -> stage(state, new FirstSnapshotWriter(identity, writer, false), writer))
                 .then(storage.onIo(() -> adopt(identity)));
     }
 

@@ -69,6 +69,7 @@ import io.github.reactiveraft.core.runtime.internal.state.Applier;
 import io.github.reactiveraft.core.runtime.internal.state.DivergenceDetector;
 import io.github.reactiveraft.core.runtime.internal.state.LogCompaction;
 import io.github.reactiveraft.core.runtime.internal.state.SnapshotCatalog;
+import io.github.reactiveraft.core.runtime.internal.state.SnapshotDigests;
 import io.github.reactiveraft.core.runtime.internal.state.SnapshotFetcher;
 import io.github.reactiveraft.core.runtime.internal.state.SnapshotRequests;
 import io.github.reactiveraft.core.runtime.internal.state.SnapshotTaker;
@@ -180,7 +181,7 @@ public final class NodeRuntime<C, Q, R> {
                 loop, machine, group, transport, publisher, logClock::now, Mono.defer(this::versions), meters);
         watches = newWatchRegistry();
         localWatches = new LocalWatches<>(watches, machine::resultCodec);
-        replica = new Replica<>(machine, group.use()::changing);
+        replica = new Replica<>(machine, group.use()::changing, SnapshotDigests.areUsed(group, storage));
         digests = new StateDigests<>(group, replica, machine.resultCodec());
         Stopwatch applies = meters.stopwatch(NodeMetrics.Listener::applied);
         applier = new Applier<>(group, cache, replica, snapshots, digests, applies, this::publish);
@@ -392,6 +393,7 @@ public final class NodeRuntime<C, Q, R> {
         loop.follow(applier.silences(), never -> {});
         loop.follow(taker.taken(), loop::emit);
         loop.follow(snapshots.verifier().sound(), sound -> {});
+        loop.follow(snapshots.voiding().retries(), never -> {});
         loop.follow(group.files().damage().publishOn(group.loop()).flux(), never -> {});
         loop.follow(storage.lostFiles(group).flux(), never -> {});
         loop.follow(

@@ -162,7 +162,11 @@ public final class Applier<C, R> {
             group.heap().endJoin();
             return snapshots
                     .restore(snapshot, replica)
-                    .then(group.threads().change(snapshot::index))
+                    .then(group.threads().change(() -> SnapshotDigests.check(group, snapshot, replica)))
+                    // A test kit can tell more exactly what is wrong with the state.
+                    .doOnError(
+                            SnapshotDigests.WrongStateException.class,
+                            wrong -> group.observer().onRestored(snapshot))
                     .map(index -> restored(snapshot));
         }
         if (!hasMore()) {

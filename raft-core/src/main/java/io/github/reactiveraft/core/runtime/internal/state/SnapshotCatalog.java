@@ -47,6 +47,7 @@ public final class SnapshotCatalog {
     private final GroupContext group;
     private final GroupStorage storage;
     private final SnapshotVerifier verifier;
+    private final DigestVoiding voiding;
     private final Throttle throttle;
     private final AtomicInteger waitingCount = new AtomicInteger();
 
@@ -63,12 +64,17 @@ public final class SnapshotCatalog {
         this.newest = newest;
         this.throttle = throttle;
         this.serving = group.failing().retriedTask();
+        this.voiding = new DigestVoiding(group, storage);
         this.verifier =
                 new SnapshotVerifier(Math.max(1, group.settings().members().size() - 1), this::readThrough);
     }
 
     public SnapshotVerifier verifier() {
         return verifier;
+    }
+
+    public DigestVoiding voiding() {
+        return voiding;
     }
 
     /** On the loop only. */
@@ -99,6 +105,7 @@ public final class SnapshotCatalog {
                                 .onErrorMap(thrown -> new IllegalStateException(
                                         "The state of " + snapshot + " could not be restored: " + thrown, thrown)),
                         reader -> storage.runOnIo(reader::close))
+                .then(voiding.attempt())
                 .publishOn(group.loop());
     }
 

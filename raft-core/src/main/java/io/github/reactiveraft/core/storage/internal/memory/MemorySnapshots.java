@@ -20,6 +20,7 @@ import io.github.reactiveraft.core.storage.internal.snapshot.FoundSnapshots;
 import io.github.reactiveraft.core.storage.internal.snapshot.SnapshotFiles;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -121,6 +122,16 @@ public final class MemorySnapshots implements FileSnapshotStorage {
     @Override
     public Optional<SnapshotReader> open(EntryId lastIncluded) {
         return requireOpen().open(lastIncluded);
+    }
+
+    @Override
+    public List<EntryId> adopted() {
+        return requireOpen().adopted();
+    }
+
+    @Override
+    public SnapshotWriter rewrite(EntryId lastIncluded) {
+        return requireOpen().rewrite(lastIncluded);
     }
 
     /** Memory is never damaged. If a snapshot were removed, a memory log could not notice at its next start. */

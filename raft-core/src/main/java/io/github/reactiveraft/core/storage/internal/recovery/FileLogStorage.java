@@ -450,6 +450,16 @@ public final class FileLogStorage implements LogStorage, WatchedDirectory, Journ
         }
 
         @Override
+        public List<EntryId> adopted() {
+            return requireOpen().snapshots().adopted();
+        }
+
+        @Override
+        public SnapshotWriter rewrite(EntryId lastIncluded) {
+            return requireOpen().snapshots().rewrite(lastIncluded);
+        }
+
+        @Override
         public void putAside(EntryId lastIncluded) {
             requireOpen().snapshots().putAside(lastIncluded);
         }

@@ -5,6 +5,7 @@ import io.github.reactiveraft.api.model.SnapshotMeta;
 import io.github.reactiveraft.api.spi.SnapshotReader;
 import io.github.reactiveraft.api.spi.SnapshotReceiver;
 import io.github.reactiveraft.api.spi.SnapshotWriter;
+import io.github.reactiveraft.api.spi.StorageException;
 import io.github.reactiveraft.core.internal.files.FileManifest;
 import io.github.reactiveraft.core.internal.files.FileSnapshotStorage;
 import io.github.reactiveraft.core.internal.files.FileSnapshotWriter;
@@ -47,6 +48,8 @@ public final class SnapshotFiles implements FileSnapshotStorage {
     private final List<SnapshotFileReader> readers = new ArrayList<>();
     private @Nullable StagedSnapshotWriter own;
     private @Nullable StagedSnapshotReceiver received;
+    private @Nullable StagedSnapshotWriter rewritten;
+    private long rewriteCount;
     private boolean acceptsFiles;
     private boolean isClosed;
 
@@ -158,6 +161,32 @@ public final class SnapshotFiles implements FileSnapshotStorage {
         } catch (IOException e) {
             throw StorageErrors.unfinished(path, "Opening", e);
         }
+    }
+
+    @Override
+    public List<EntryId> adopted() {
+        return List.copyOf(adopted.descendingKeySet());
+    }
+
+    @Override
+    public SnapshotWriter rewrite(EntryId lastIncluded) {
+        SnapshotFile original = adopted.get(lastIncluded);
+        if (original == null) {
+            throw new StorageException(
+                    StorageException.Reason.IO, disk.locate(SnapshotName.of(lastIncluded)) + " is gone", null);
+        }
+        if (rewritten != null) {
+            rewritten.discard();
+        }
+        StagedSnapshotWriter copy = new StagedSnapshotWriter(
+                staged(SnapshotName.rewritten(lastIncluded, ++rewriteCount), original.meta()), original.header());
+        rewritten = copy;
+        copy.start();
+        FileManifest manifest = original.manifest();
+        if (manifest != null) {
+            copy.write(manifest.encode());
+        }
+        return new SnapshotRewriter(disk, original, copy, () -> adopted.containsKey(lastIncluded));
     }
 
     @Override
@@ -315,6 +344,9 @@ public final class SnapshotFiles implements FileSnapshotStorage {
         }
         if (received != null) {
             received.file().close();
+        }
+        if (rewritten != null) {
+            rewritten.file().close();
         }
     }
 

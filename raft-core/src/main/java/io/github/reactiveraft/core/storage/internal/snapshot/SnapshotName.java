@@ -30,6 +30,11 @@ public final class SnapshotName {
         return stem(lastIncluded) + ".received" + AtomicFile.TEMPORARY;
     }
 
+    /** The name of another version of an adopted snapshot, until it replaces that. */
+    static String rewritten(EntryId lastIncluded, long attempt) {
+        return stem(lastIncluded) + ".rewritten-" + attempt + AtomicFile.TEMPORARY;
+    }
+
     /** The name of a damaged snapshot that was put aside. */
     static String damaged(EntryId lastIncluded) {
         return of(lastIncluded) + ".damaged";
