@@ -2,6 +2,7 @@ package io.github.reactiveraft.core.replicated;
 
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * {@link SessionSnapshotFormat}, it has the shape of a first session that has long expired (ADR 0064):
  *
  * <pre>
- * id i64 = 0   last heard i64 = -2^62 + the ordinal of the check   unanswered i64 = the digest
+ * id i64 = 0   last heard i64 = -2^62 + the number of the check   unanswered i64 = the digest
  * </pre>
  */
 public record SnapshotDigest(long value, Check check) {
@@ -22,19 +23,33 @@ public record SnapshotDigest(long value, Check check) {
             + SessionSnapshotFormat.SESSION_BYTES;
 
     /** No session has this id. */
-    static final long ID = 0;
+    private static final long ID = 0;
 
     /** Longer ago than any timeout, but not so long that the distance to the present overflows. */
     private static final long LONG_AGO = -(1L << 62);
 
-    /** What follows if a restored state has another digest. The order is part of the format. */
+    /** What follows if a restored state has another digest. */
     public enum Check {
         /** Nothing, because a node has run without digests since, and their calculation may have changed. */
-        VOID,
+        VOID(0),
         /** The node stops. */
-        REQUIRED,
+        REQUIRED(1),
         /** A warning, because the state comes from a backup, which may be all that is left. */
-        ADVISORY
+        ADVISORY(2);
+
+        private final int number;
+
+        Check(int number) {
+            this.number = number;
+        }
+
+        /** One of a later release counts as void. */
+        private static Check of(long number) {
+            return Stream.of(values())
+                    .filter(check -> check.number == number)
+                    .findFirst()
+                    .orElse(VOID);
+        }
     }
 
     /** Reads the contents of a block, without advancing them; null if it is a session. */
@@ -43,10 +58,8 @@ public record SnapshotDigest(long value, Check check) {
         if (in.remaining() != SessionSnapshotFormat.SESSION_BYTES || in.getLong() != ID) {
             return null;
         }
-        long ordinal = in.getLong() - LONG_AGO;
-        Check[] known = Check.values();
-        return new SnapshotDigest(
-                in.getLong(), ordinal >= 0 && ordinal < known.length ? known[(int) ordinal] : Check.VOID);
+        Check check = Check.of(in.getLong() - LONG_AGO);
+        return new SnapshotDigest(in.getLong(), check);
     }
 
     /**
@@ -85,7 +98,7 @@ public record SnapshotDigest(long value, Check check) {
                 .order(ByteOrder.LITTLE_ENDIAN)
                 .putInt(SessionSnapshotFormat.SESSION_BYTES)
                 .putLong(ID)
-                .putLong(LONG_AGO + check.ordinal())
+                .putLong(LONG_AGO + check.number)
                 .putLong(value)
                 .flip();
     }
