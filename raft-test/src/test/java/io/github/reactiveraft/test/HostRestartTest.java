@@ -20,7 +20,6 @@ import io.github.reactiveraft.test.sim.SimGroup;
 import io.github.reactiveraft.test.sim.SimHostDirectory;
 import io.github.reactiveraft.test.sim.SimHosts;
 import io.github.reactiveraft.test.sim.SimProcess;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,6 +58,19 @@ class HostRestartTest {
             process.pause();
             hosts.scheduler().schedule(process::resume, 1500, TimeUnit.MILLISECONDS);
             return 1;
+        }
+    }
+
+    /** Only its first digest is wrong, because the simulator's own comparison would end the run otherwise. */
+    private static final class BrieflyWrongSum extends Sum {
+
+        private boolean isAsked;
+
+        @Override
+        public long digest() {
+            boolean isFirst = !isAsked;
+            isAsked = true;
+            return isFirst ? -1 : sum;
         }
     }
 
@@ -188,12 +200,7 @@ class HostRestartTest {
         addOnes(2 * SNAPSHOT_ENTRIES);
         hosts.advance(Duration.ofSeconds(2));
         String follower = crashAFollower();
-        hosts.simulator().host(follower).install(Map.of("sum", group -> new Sum() {
-            @Override
-            public Mono<Void> restore(Flux<ByteBuffer> chunks) {
-                return chunks.then();
-            }
-        }));
+        hosts.simulator().host(follower).install(Map.of("sum", group -> new BrieflyWrongSum()));
 
         hosts.restart(follower);
         hosts.advance(Duration.ofMinutes(1));
