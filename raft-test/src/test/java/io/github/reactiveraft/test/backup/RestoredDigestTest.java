@@ -54,11 +54,9 @@ class RestoredDigestTest {
 
     private static final int ON = 10_000;
     private static final int OFF = 0;
-    private static final LongUnaryOperator FIRST = sum -> sum;
-    private static final LongUnaryOperator CHANGED = sum -> -sum;
-    private static final LongUnaryOperator THROWING = sum -> {
-        throw new AssertionError("no digest");
-    };
+    private static final LongUnaryOperator FIRST = LongUnaryOperator.identity();
+    private static final LongUnaryOperator CHANGED = Math::negateExact;
+    private static final LongUnaryOperator THROWING = RestoredDigestTest::noDigest;
 
     private final Path root;
     private final List<Integer> ports = FreePorts.find(3);
@@ -121,6 +119,10 @@ class RestoredDigestTest {
 
     RestoredDigestTest(@TempDir Path root) {
         this.root = root;
+    }
+
+    private static long noDigest(long sum) {
+        throw new AssertionError("There is no digest of " + sum);
     }
 
     private String address(int node) {
