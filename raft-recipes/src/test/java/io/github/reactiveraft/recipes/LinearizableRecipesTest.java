@@ -46,7 +46,7 @@ class LinearizableRecipesTest {
     @BeforeEach
     void start(RaftClusters clusters) {
         cluster = clusters.simulated(
-                RecipeMachine::new, spec -> spec.snapshots(new SnapshotPolicy(200, Long.MAX_VALUE, 10)));
+                RecipeMachine::new, spec -> spec.wrongClocks().snapshots(new SnapshotPolicy(200, Long.MAX_VALUE, 10)));
         random = new SplittableRandom(cluster.seed());
     }
 

@@ -2,6 +2,7 @@ package io.github.reactiveraft.recipes;
 
 import io.github.reactiveraft.test.RaftCluster;
 import io.github.reactiveraft.test.RaftClusterExtension;
+import io.github.reactiveraft.test.RaftClusterSpec;
 import io.github.reactiveraft.test.RaftClusters;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,7 +28,7 @@ abstract class RecipesFixture {
 
     @BeforeEach
     void start(RaftClusters clusters) {
-        cluster = clusters.simulated(RecipeMachine::new);
+        cluster = clusters.simulated(RecipeMachine::new, RaftClusterSpec::wrongClocks);
         cluster.awaitConverged().block();
         first = new Application(cluster, "first", TIMEOUT);
         second = new Application(cluster, "second", TIMEOUT);

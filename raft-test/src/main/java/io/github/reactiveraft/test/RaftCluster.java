@@ -18,8 +18,8 @@ import reactor.core.publisher.Mono;
 /**
  * A simulated cluster that runs your state machine in virtual time, on the test's thread. Its nodes are the production
  * code. Network, disks, clocks and threads are simulated, and one seed determines every random choice, so a run can be
- * repeated exactly. The safety rules of Raft are checked after every step. The nodes' clocks differ on purpose, so a
- * node may log a warning about them.
+ * repeated exactly. The safety rules of Raft are checked after every step. The clocks are exact and no
+ * message is lost, unless the test asks for such faults.
  *
  * <pre>{@code
  * RaftCluster<Long, String, Long> cluster = RaftCluster.simulated(Tally::new);

@@ -22,6 +22,7 @@ public final class RaftClusterSpec {
     private int nodeCount = 3;
     private int newcomerCount;
     private long seed;
+    private boolean hasWrongClocks;
     private String reproduction = "";
     private Duration limit = Duration.ofSeconds(60);
     private NetworkModel network = NetworkModel.reliable();
@@ -86,6 +87,15 @@ public final class RaftClusterSpec {
     /** Sets the initial behaviour of the network, such as delays and losses; default {@link NetworkModel#reliable}. */
     public RaftClusterSpec network(NetworkModel model) {
         this.network = model;
+        return this;
+    }
+
+    /**
+     * Gives a node a wall clock that is wrong by up to an hour, with a new error at each start. The nodes then warn
+     * about their clocks, and the log time may jump when all of them restart. By default, all clocks are exact.
+     */
+    public RaftClusterSpec wrongClocks() {
+        this.hasWrongClocks = true;
         return this;
     }
 
@@ -170,6 +180,9 @@ public final class RaftClusterSpec {
                 .disks(disks)
                 .snapshots(snapshots)
                 .settings(more -> settings.accept(more.digests(DIGEST_ENTRY_COUNT)));
+        if (!hasWrongClocks) {
+            spec.exactClocks();
+        }
         if (storage != null) {
             spec.storage(storage);
         }

@@ -29,7 +29,7 @@ class ChaosTest {
 
     @Seeds(5)
     void everythingAcknowledgedSurvives(RaftClusters clusters) {
-        RaftCluster<Long, String, Long> cluster = clusters.simulated(Sum::new);
+        RaftCluster<Long, String, Long> cluster = clusters.simulated(Sum::new, RaftClusterSpec::wrongClocks);
         List<Long> acknowledged = new ArrayList<>();
         Flux<Long> adds = Mono.delay(Duration.ofMillis(100), cluster.scheduler())
                 .then(Mono.defer(() -> cluster.submit(1L)))
@@ -50,7 +50,7 @@ class ChaosTest {
 
     @Test
     void takesItsTimeAndStrikesInEveryWay(RaftClusters clusters) {
-        RaftCluster<Long, String, Long> cluster = clusters.simulated(Sum::new, spec -> spec.nodes(5));
+        RaftCluster<Long, String, Long> cluster = clusters.simulated(Sum::new, spec -> spec.wrongClocks().nodes(5));
         SortedSet<String> seen = new TreeSet<>();
         Flux<Long> looks = Flux.interval(Duration.ofMillis(50), cluster.scheduler())
                 .doOnNext(tick -> seen.addAll(states(cluster)));
@@ -87,7 +87,7 @@ class ChaosTest {
 
     @Test
     void cancelledChaosLeavesNothingBroken(RaftClusters clusters) {
-        RaftCluster<Long, String, Long> cluster = clusters.simulated(Sum::new);
+        RaftCluster<Long, String, Long> cluster = clusters.simulated(Sum::new, RaftClusterSpec::wrongClocks);
         cluster.crash(cluster.node(1));
 
         StepVerifier.create(cluster.chaos(Duration.ofHours(1)), 0)
@@ -101,7 +101,7 @@ class ChaosTest {
 
     @Test
     void limitCountsFromTheEndOfTheChaos(RaftClusters clusters) {
-        RaftCluster<Long, String, Long> cluster = clusters.simulated(Sum::new, spec -> spec.limit(TEN_SECONDS));
+        RaftCluster<Long, String, Long> cluster = clusters.simulated(Sum::new, spec -> spec.wrongClocks().limit(TEN_SECONDS));
         Mono<Void> later =
                 Mono.delay(Duration.ofSeconds(5), cluster.scheduler()).then(cluster.chaos(MINUTE));
 
@@ -118,7 +118,7 @@ class ChaosTest {
     @Test
     void storageOfTheTestsOwnIsSparedThePowerCuts(RaftClusters clusters) {
         RaftCluster<Long, String, Long> cluster =
-                clusters.simulated(Sum::new, spec -> spec.storage(MemoryStorage::new));
+                clusters.simulated(Sum::new, spec -> spec.wrongClocks().storage(MemoryStorage::new));
 
         StepVerifier.create(cluster.chaos(MINUTE)).verifyComplete();
 
@@ -127,7 +127,7 @@ class ChaosTest {
 
     @Test
     void loneNodeSurvivesItToo(RaftClusters clusters) {
-        RaftCluster<Long, String, Long> cluster = clusters.simulated(Sum::new, spec -> spec.nodes(1));
+        RaftCluster<Long, String, Long> cluster = clusters.simulated(Sum::new, spec -> spec.wrongClocks().nodes(1));
 
         StepVerifier.create(cluster.chaos(MINUTE).then(cluster.submit(1L)))
                 .expectNext(1L)
@@ -140,7 +140,7 @@ class ChaosTest {
     }
 
     private static long hash(long seed) {
-        RaftCluster<Long, String, Long> cluster = RaftCluster.simulated(Sum::new, spec -> spec.seed(seed));
+        RaftCluster<Long, String, Long> cluster = RaftCluster.simulated(Sum::new, spec -> spec.wrongClocks().seed(seed));
         StepVerifier.create(cluster.chaos(TEN_SECONDS).then(cluster.chaos(TEN_SECONDS)))
                 .verifyComplete();
         return cluster.traceHash();

@@ -22,7 +22,7 @@ class HostClusterTest {
     private static final GroupSpec A = GroupSpec.of("a", "sum");
 
     private static HostCluster withGroup(Supplier<Sum> machines) {
-        HostCluster hosts = HostCluster.simulated(Map.of("sum", group -> machines.get()), spec -> {});
+        HostCluster hosts = HostCluster.simulated(Map.of("sum", group -> machines.get()), RaftClusterSpec::wrongClocks);
         StepVerifier.create(hosts.createGroup(A)).verifyComplete();
         return hosts;
     }

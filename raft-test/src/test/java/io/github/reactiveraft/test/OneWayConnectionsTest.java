@@ -87,7 +87,7 @@ class OneWayConnectionsTest {
 
     @Seeds(6)
     void leaderResignsIfItsSuccessorCannotFetchTheSnapshot(RaftClusters clusters) {
-        var cluster = clusters.simulated(Sum::new, spec -> spec.snapshots(new SnapshotPolicy(10, Long.MAX_VALUE, 1)));
+        var cluster = clusters.simulated(Sum::new, spec -> spec.wrongClocks().snapshots(new SnapshotPolicy(10, Long.MAX_VALUE, 1)));
         StepVerifier.create(cluster.awaitConverged()).verifyComplete();
         var former = cluster.leader();
         var behind = cluster.followers().get(0);
@@ -108,7 +108,7 @@ class OneWayConnectionsTest {
 
     @Seeds(2)
     void watchLeavesAFollowerThatCannotFetchTheSnapshot(RaftClusters clusters) {
-        var cluster = clusters.simulated(Sum::new, spec -> spec.snapshots(new SnapshotPolicy(10, Long.MAX_VALUE, 1)));
+        var cluster = clusters.simulated(Sum::new, spec -> spec.wrongClocks().snapshots(new SnapshotPolicy(10, Long.MAX_VALUE, 1)));
         StepVerifier.create(cluster.awaitConverged()).verifyComplete();
         var behind = cluster.followers().get(0);
         cluster.crash(behind);
@@ -151,7 +151,7 @@ class OneWayConnectionsTest {
 
     @Seeds(2)
     void idleGroupsLeaveAHostThatNobodyCanCall(RaftClusters clusters) {
-        HostCluster hosts = clusters.hosts(Map.of("sum", group -> new Sum()), spec -> {});
+        HostCluster hosts = clusters.hosts(Map.of("sum", group -> new Sum()), RaftClusterSpec::wrongClocks);
         StepVerifier.create(hosts.createGroup(GroupSpec.of("a", "sum").withShards(6)))
                 .verifyComplete();
         hosts.advance(LONG);
@@ -169,7 +169,7 @@ class OneWayConnectionsTest {
 
     @Seeds(1)
     void unknownNamesAreRefused(RaftClusters clusters) {
-        var cluster = clusters.simulated(Sum::new);
+        var cluster = clusters.simulated(Sum::new, RaftClusterSpec::wrongClocks);
 
         assertThatIllegalArgumentException().isThrownBy(() -> cluster.blockIncoming("n4"));
         assertThatIllegalArgumentException().isThrownBy(() -> cluster.blockConnections("c1", "n1"));
@@ -183,7 +183,7 @@ class OneWayConnectionsTest {
     }
 
     private static RaftCluster<Long, String, Long> serving(RaftClusters clusters, int count) {
-        RaftCluster<Long, String, Long> cluster = clusters.simulated(Sum::new, spec -> spec.nodes(count));
+        RaftCluster<Long, String, Long> cluster = clusters.simulated(Sum::new, spec -> spec.wrongClocks().nodes(count));
         StepVerifier.create(cluster.submit(1L).then(cluster.awaitConverged())).verifyComplete();
         return cluster;
     }

@@ -33,7 +33,7 @@ class OperatorsDuringFaultsTest {
                 throw new IllegalStateException("the shop is closed");
             }
         }
-    });
+    }, RaftClusterSpec::wrongClocks);
 
     @BeforeEach
     void start() {

@@ -31,6 +31,7 @@ class RaftClusterFaultsTest {
     /** With a leader and everybody up to date. */
     private static RaftCluster<Long, String, Long> ready(long seed, Consumer<RaftClusterSpec> changes) {
         RaftCluster<Long, String, Long> cluster = RaftCluster.simulated(Sum::new, spec -> {
+spec.wrongClocks();
             spec.seed(seed);
             changes.accept(spec);
         });
@@ -163,7 +164,7 @@ class RaftClusterFaultsTest {
     @Test
     void nodeThatStopsWithoutAReasonEndsTheRun() {
         RaftCluster<Long, String, Long> cluster =
-                RaftCluster.simulated(Sum::new, spec -> spec.storage(BrokenStorage::new));
+                RaftCluster.simulated(Sum::new, spec -> spec.wrongClocks().storage(BrokenStorage::new));
 
         StepVerifier.create(cluster.awaitLeader()).verifyError(AssertionError.class);
 

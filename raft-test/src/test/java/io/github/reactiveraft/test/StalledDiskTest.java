@@ -19,7 +19,7 @@ import reactor.test.StepVerifier;
 class StalledDiskTest {
 
     private final RaftCluster<Long, String, Long> cluster =
-            RaftCluster.simulated(Sum::new, spec -> spec.seed(3).limit(Duration.ofMinutes(10)));
+            RaftCluster.simulated(Sum::new, spec -> spec.wrongClocks().seed(3).limit(Duration.ofMinutes(10)));
 
     private ClusterNode<Long, String, Long> ready() {
         StepVerifier.create(cluster.awaitConverged()).verifyComplete();

@@ -28,7 +28,7 @@ class WakeupTest {
 
     @Seeds(3)
     void comesOnTimeThoughNobodyWritesAndThenNoMore(RaftClusters clusters) {
-        RaftCluster<Long, String, Long> cluster = clusters.simulated(() -> new Alarm(TICK));
+        RaftCluster<Long, String, Long> cluster = clusters.simulated(() -> new Alarm(TICK), RaftClusterSpec::wrongClocks);
         cluster.submit(5_000L).block();
 
         StepVerifier.create(cluster.leader().watch().map(Change::value).next())
@@ -41,7 +41,7 @@ class WakeupTest {
 
     @Test
     void aNewLeaderSubmitsItAtOnceAndOnTime(RaftClusters clusters) {
-        RaftCluster<Long, String, Long> cluster = clusters.simulated(() -> new Alarm(TICK));
+        RaftCluster<Long, String, Long> cluster = clusters.simulated(() -> new Alarm(TICK), RaftClusterSpec::wrongClocks);
         cluster.submit(6_000L).block();
 
         cluster.crash(cluster.leader());
@@ -54,7 +54,7 @@ class WakeupTest {
 
     @Test
     void onlyTheLatestCounts(RaftClusters clusters) {
-        RaftCluster<Long, String, Long> cluster = clusters.simulated(() -> new Alarm(TICK));
+        RaftCluster<Long, String, Long> cluster = clusters.simulated(() -> new Alarm(TICK), RaftClusterSpec::wrongClocks);
 
         cluster.submit(1_000L).then(cluster.submit(ONE_MINUTE)).block();
         cluster.advance(Duration.ofSeconds(3));
@@ -64,7 +64,7 @@ class WakeupTest {
 
     @Test
     void aCommandThatChangesNothingComesOnceAHeartbeat(RaftClusters clusters) {
-        RaftCluster<Long, String, Long> cluster = clusters.simulated(() -> new Alarm(-1));
+        RaftCluster<Long, String, Long> cluster = clusters.simulated(() -> new Alarm(-1), RaftClusterSpec::wrongClocks);
 
         cluster.submit(1L).block();
         cluster.advance(RaftTiming.defaults().heartbeat().multipliedBy(20));

@@ -2,6 +2,7 @@ package io.github.reactiveraft.examples.readme;
 
 import io.github.reactiveraft.test.RaftCluster;
 import io.github.reactiveraft.test.RaftClusterExtension;
+import io.github.reactiveraft.test.RaftClusterSpec;
 import io.github.reactiveraft.test.RaftClusters;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -14,7 +15,7 @@ class WakeupTest {
 
     @Test
     void reservationEndsWithoutAnotherCommand(RaftClusters clusters) {
-        RaftCluster<String, String, String> cluster = clusters.simulated(Seat::new);
+        RaftCluster<String, String, String> cluster = clusters.simulated(Seat::new, RaftClusterSpec::wrongClocks);
         StepVerifier.create(cluster.submit("reserve")).expectNext("reserved").verifyComplete();
 
         cluster.advance(Duration.ofSeconds(9));

@@ -3,6 +3,7 @@ package io.github.reactiveraft.examples.sql;
 import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.test.ClusterNode;
 import io.github.reactiveraft.test.RaftCluster;
+import io.github.reactiveraft.test.RaftClusterSpec;
 import io.github.reactiveraft.test.contract.StateMachineContract;
 import java.util.List;
 import java.util.Random;
@@ -45,7 +46,7 @@ class SqlContractTest implements StateMachineContract<List<Sql>, Sql, SqlResult>
 
     @Test
     void membersAgreeAfterTheLeaderHasCrashed() {
-        try (RaftCluster<List<Sql>, Sql, SqlResult> cluster = RaftCluster.simulated(SqlStateMachine::new)) {
+        try (RaftCluster<List<Sql>, Sql, SqlResult> cluster = RaftCluster.simulated(SqlStateMachine::new, RaftClusterSpec::wrongClocks)) {
             ClusterNode<List<Sql>, Sql, SqlResult> leader =
                     cluster.awaitLeader().blockOptional().orElseThrow();
             StepVerifier.create(

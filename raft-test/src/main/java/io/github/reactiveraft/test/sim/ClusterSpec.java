@@ -27,6 +27,7 @@ public final class ClusterSpec {
     private @Nullable Path temporaryDirectory;
     private boolean mayReplicasDiffer;
     private boolean hasElectionOrder;
+    private boolean hasExactClocks;
     private int maxFeatureLevel = Integer.MAX_VALUE;
     private Media media = (simulation, node) -> new MemoryDisk(new MemoryStorage());
 
@@ -132,6 +133,12 @@ public final class ClusterSpec {
         return this;
     }
 
+    /** Starts every process with the right wall clock. By default, each start draws an error of up to an hour. */
+    public ClusterSpec exactClocks() {
+        this.hasExactClocks = true;
+        return this;
+    }
+
     /**
      * Limits the feature level of all members, see {@link io.github.reactiveraft.core.RaftServer#maxFeatureLevel}. With
      * level 0, the cluster gets no id.
@@ -183,7 +190,11 @@ public final class ClusterSpec {
     }
 
     Simulation simulation() {
-        return reproduction.isEmpty() ? Simulation.ofSeed(seed) : Simulation.ofSeed(seed, reproduction);
+        Simulation simulation = reproduction.isEmpty() ? Simulation.ofSeed(seed) : Simulation.ofSeed(seed, reproduction);
+        if (hasExactClocks) {
+            simulation.useExactClocks();
+        }
+        return simulation;
     }
 
     /** @param initialMembers without the node itself if it is a newcomer */

@@ -4,7 +4,7 @@ import io.github.reactiveraft.api.spi.NodeTime;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 
-/** The clock of one process: wrong from the start, and spoiled further on demand. */
+/** The clock of one process: wrong from the start unless the simulation has exact clocks, and spoiled on demand. */
 final class SimClock implements NodeTime {
 
     private static final long WALL_CLOCK_ERROR = TimeUnit.HOURS.toMillis(1);
@@ -23,7 +23,7 @@ final class SimClock implements NodeTime {
         this.simulation = simulation;
         this.worldAnchor = simulation.nanos();
         this.localAnchor = random.nextLong();
-        this.wallError = random.nextLong(-WALL_CLOCK_ERROR, WALL_CLOCK_ERROR + 1);
+        this.wallError = simulation.hasExactClocks() ? 0 : random.nextLong(-WALL_CLOCK_ERROR, WALL_CLOCK_ERROR + 1);
     }
 
     @Override

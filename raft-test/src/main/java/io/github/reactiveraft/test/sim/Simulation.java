@@ -39,6 +39,7 @@ public final class Simulation {
     private int queueCount;
     private int instantTaskCount;
     private boolean isRunning;
+    private boolean hasExactClocks;
     private @Nullable AssertionError failure;
     private volatile @Nullable IllegalStateException foreignCall;
 
@@ -214,6 +215,15 @@ public final class Simulation {
     /** Takes note of something that happened: it becomes part of the trace hash and of what a failure shows. */
     void note(Object what, long fingerprint) {
         trace.note(now, what, fingerprint);
+    }
+
+    /** Processes that start from now on have a wall clock without an error. */
+    void useExactClocks() {
+        hasExactClocks = true;
+    }
+
+    boolean hasExactClocks() {
+        return hasExactClocks;
     }
 
     long nanos() {

@@ -7,6 +7,7 @@ import io.github.reactiveraft.api.Change;
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftLimits;
 import io.github.reactiveraft.test.RaftCluster;
+import io.github.reactiveraft.test.RaftClusterSpec;
 import io.github.reactiveraft.test.Sum;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -71,7 +72,7 @@ class TopicFailoverTest {
 
     @Test
     void nodesAndClientsOfTheTestKitWatchTopics() {
-        RaftCluster<Long, String, Long> cluster = RaftCluster.simulated(Counting::new);
+        RaftCluster<Long, String, Long> cluster = RaftCluster.simulated(Counting::new, RaftClusterSpec::wrongClocks);
         RaftClient<Long, String, Long> client = cluster.client("c1");
         StepVerifier.create(client.submit(4L)).expectNext(4L).verifyComplete();
         Change<Long> two = client.watch("even", 1).next().blockOptional().orElseThrow();

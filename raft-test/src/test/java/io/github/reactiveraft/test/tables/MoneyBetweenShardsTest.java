@@ -17,6 +17,7 @@ import io.github.reactiveraft.tables.ServiceClient;
 import io.github.reactiveraft.tables.ServiceMessage;
 import io.github.reactiveraft.tables.internal.client.ShardBackup;
 import io.github.reactiveraft.test.HostCluster;
+import io.github.reactiveraft.test.RaftClusterSpec;
 import io.github.reactiveraft.test.RaftClusters;
 import io.github.reactiveraft.test.Seeds;
 import java.time.Duration;
@@ -46,8 +47,7 @@ class MoneyBetweenShardsTest {
 
     private HostCluster start(RaftClusters clusters, int hostCount) {
         HostCluster hosts = clusters.hosts(
-                Map.of("bank", service::machineFor),
-                spec -> spec.nodes(hostCount).snapshots(new SnapshotPolicy(300, 1 << 20, 10)));
+                Map.of("bank", service::machineFor), spec -> spec.wrongClocks().nodes(hostCount).snapshots(new SnapshotPolicy(300, 1 << 20, 10)));
         hosts.createGroup(service.groupSpec()).then(hosts.awaitBalance()).block();
         return hosts;
     }
@@ -171,7 +171,7 @@ class MoneyBetweenShardsTest {
     @Seeds(1)
     void creditIsNotRepeatedAfterItsKeyWouldHaveExpired(RaftClusters clusters) {
         Service brief = bank.builder().idempotencyKeyRetention(SECOND).build();
-        HostCluster hosts = clusters.hosts(Map.of("bank", brief::machineFor), spec -> {});
+        HostCluster hosts = clusters.hosts(Map.of("bank", brief::machineFor), RaftClusterSpec::wrongClocks);
         hosts.createGroup(brief.groupSpec()).block();
         ServiceClient client = clientOf(hosts, "bank");
         hosts.drive(Flux.range(0, 250)
@@ -204,7 +204,7 @@ class MoneyBetweenShardsTest {
     @Seeds(1)
     void consumerGetsNoRefusalThatIsNotFinal(RaftClusters clusters) {
         ServiceClient client = ServiceClient.of(
-                clusters.simulated(bank.builder().quota(2_000).build()::machine).client("c1"));
+                clusters.simulated(bank.builder().quota(2_000).build()::machine, RaftClusterSpec::wrongClocks).client("c1"));
         // The number of this event is 7, and the application has appended digits.
         String id = "courier-1234567890123456701-5-7";
 
@@ -246,7 +246,7 @@ class MoneyBetweenShardsTest {
                     StateMachine<ServiceMessage, ServiceMessage, ServiceMessage> machine = service.machine();
                     machine.leaderExecution().orElseThrow().limitHeap(200);
                     return machine;
-                })
+                }, RaftClusterSpec::wrongClocks)
                 .client("c1"));
 
         StepVerifier.create(client.submit(new ShardedBank.Deposit("a", 1)))

@@ -15,6 +15,7 @@ import io.github.reactiveraft.tables.ServiceClient;
 import io.github.reactiveraft.tables.ServiceMessage;
 import io.github.reactiveraft.tables.Table;
 import io.github.reactiveraft.test.HostCluster;
+import io.github.reactiveraft.test.RaftClusterSpec;
 import io.github.reactiveraft.test.RaftClusters;
 import io.github.reactiveraft.test.Seeds;
 import io.github.reactiveraft.test.ServiceClusters;
@@ -74,7 +75,7 @@ class HeapSharesTest {
     @Seeds(1)
     void leaderKeepsToTheFullestMember(RaftClusters clusters) {
         AtomicLong scale = new AtomicLong(SCALE);
-        var cluster = clusters.simulated(() -> machine(scale.get()));
+        var cluster = clusters.simulated(() -> machine(scale.get()), RaftClusterSpec::wrongClocks);
         var small = cluster.followers().get(0);
         scale.set(2 * SCALE);
         cluster.restart(small);
@@ -91,7 +92,7 @@ class HeapSharesTest {
 
     @Seeds(2)
     void leadersOnTwoHostsShareTheRoomOfAThirdOneThatIsDown(RaftClusters clusters) {
-        HostCluster hosts = clusters.hosts(Map.of("rows", group -> machine(SCALE)), spec -> spec.nodes(5));
+        HostCluster hosts = clusters.hosts(Map.of("rows", group -> machine(SCALE)), spec -> spec.wrongClocks().nodes(5));
         List<ServiceClient> groups =
                 List.of(create(hosts, "a", "h1", "h2", "h5"), create(hosts, "b", "h3", "h4", "h5"));
         hosts.awaitBalance().block();
@@ -106,7 +107,7 @@ class HeapSharesTest {
 
     @Seeds(1)
     void replicaMovesInOnlyWhenItFits(RaftClusters clusters) {
-        HostCluster hosts = clusters.hosts(Map.of("rows", group -> machine(SCALE)), spec -> {});
+        HostCluster hosts = clusters.hosts(Map.of("rows", group -> machine(SCALE)), RaftClusterSpec::wrongClocks);
         ServiceClient resident = create(hosts, "a", "h1");
         ServiceClient moving = create(hosts, "b", "h2");
         hosts.drive(fill(resident, 70, hosts.scheduler()).then(fill(moving, 70, hosts.scheduler())))

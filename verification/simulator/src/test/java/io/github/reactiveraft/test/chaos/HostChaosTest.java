@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.host.GroupSpec;
 import io.github.reactiveraft.test.HostCluster;
+import io.github.reactiveraft.test.RaftClusterSpec;
 import io.github.reactiveraft.test.disk.Quiet;
 import io.github.reactiveraft.test.sim.Fault;
 import io.github.reactiveraft.test.sim.FaultCounts;
@@ -63,7 +64,7 @@ class HostChaosTest {
     /** In the seeds, a leader soon admits an empty replica, which hides what that would do alone. */
     @Test
     void groupThatHasLostItsOnlyReplicaDoesNotBeginAgain() {
-        HostCluster hosts = HostCluster.simulated(Map.of("plain", group -> new RegisterMachine()), spec -> {});
+        HostCluster hosts = HostCluster.simulated(Map.of("plain", group -> new RegisterMachine()), RaftClusterSpec::wrongClocks);
         StepVerifier.create(hosts.createGroup(GroupSpec.of("a", "plain").withHosts("h1")))
                 .verifyComplete();
 
