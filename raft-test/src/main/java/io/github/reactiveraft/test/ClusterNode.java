@@ -15,6 +15,7 @@ import io.github.reactiveraft.test.sim.Fault;
 import io.github.reactiveraft.test.sim.SimCluster;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
@@ -36,13 +37,15 @@ public final class ClusterNode<C, Q, R> {
     private final MachineFaults machine;
     private final ClusterRun run;
     private final TimeDriver driver;
+    private final ToLongFunction<ClusterNode<C, Q, R>> appliedByLeader;
 
-    ClusterNode(SimCluster<C, Q, R> cluster, int index, MachineFaults machine, ClusterRun run, TimeDriver driver) {
+    ClusterNode(SimCluster<C, Q, R> cluster, int index, MachineFaults machine, ClusterRun run, TimeDriver driver, ToLongFunction<ClusterNode<C, Q, R>> appliedByLeader) {
         this.cluster = cluster;
         this.index = index;
         this.machine = machine;
         this.run = run;
         this.driver = driver;
+        this.appliedByLeader = appliedByLeader;
     }
 
     /** Throws if this is a node of another cluster, or if another thread than the cluster's calls. */
@@ -99,11 +102,17 @@ public final class ClusterNode<C, Q, R> {
 
     /**
      * Emits the changes that this node applies after the subscription. If the node is still starting, the watch begins
-     * when it has started. The Flux never completes, so request or {@code take} as many changes as you expect. It ends
+     * when it has started. A follower that is connected to its leader leaves out what the leader has applied, so the
+     * watch begins after the commands of the test's set-up. The Flux never completes, so request or {@code take} as many changes as you expect. It ends
      * with {@link RaftException.Unavailable} when the node crashes, or at once if the node is down.
      */
     public Flux<Change<R>> watch() {
-        return driver.flux(life().flatMapMany(NodeLifetime::watch).publishOn(run.clients(), 1));
+        return driver.flux(Flux.defer(() -> {
+            long acknowledged = appliedByLeader.applyAsLong(this);
+            return life().flatMapMany(NodeLifetime::watch)
+                    .filter(change -> change.index() > acknowledged)
+                    .publishOn(run.clients(), 1);
+        }));
     }
 
     /**

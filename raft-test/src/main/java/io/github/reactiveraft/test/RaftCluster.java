@@ -58,7 +58,7 @@ public final class RaftCluster<C, Q, R> extends ClusterFaults implements AutoClo
         super(cluster, spec);
         this.cluster = cluster;
         this.nodes = IntStream.range(0, cluster.size())
-                .mapToObj(index -> new ClusterNode<>(cluster, index, machines.get(index), run, driver))
+                .mapToObj(index -> new ClusterNode<>(cluster, index, machines.get(index), run, driver, this::appliedByLeader))
                 .toList();
         this.leadership = new LeaderFinder<>(nodes, cluster.checks()::membership, cluster.network());
         cluster.onNodeFailure((node, isStart, cause) -> onFailure(node, cause));
@@ -227,6 +227,10 @@ public final class RaftCluster<C, Q, R> extends ClusterFaults implements AutoClo
     @Override
     boolean isLeader(MachineFaults machine) {
         return cluster.isLeader(cluster.number(machine.id()));
+    }
+
+    private long appliedByLeader(ClusterNode<C, Q, R> follower) {
+        return leadership.appliedByLeaderOf(follower);
     }
 
     private Mono<NodeLifetime<C, Q, R>> leaderLife() {

@@ -79,7 +79,8 @@ public sealed interface RaftResponse {
      *
      * @param outcome what became of the request
      * @param payload the encoded result if {@link Outcome#DONE}, else empty
-     * @param message a human-readable reason; empty if done
+     * @param message a human-readable reason. If a command is done, an index from its own up to the commit index, in
+     *     decimal; or empty, as for everything else that is done
      * @param leader the leader, if known and the outcome is {@link Outcome#NOT_LEADER}
      */
     record Forwarded(

@@ -3,6 +3,7 @@ package io.github.reactiveraft.api.session;
 import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.RaftException;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
@@ -20,6 +21,7 @@ public final class ClusterPin {
 
     private final ClusterBinding binding;
     private final Sinks.One<End> ending = Sinks.one();
+    private final AtomicLong acknowledgedIndex = new AtomicLong();
     private volatile @Nullable ClusterId id;
     private volatile @Nullable End end;
 
@@ -55,6 +57,22 @@ public final class ClusterPin {
     /** Null while the cluster has no id, or none is known. */
     public @Nullable ClusterId id() {
         return id;
+    }
+
+    /**
+     * A member has sent this {@link io.github.reactiveraft.api.spi.ClientGateway#acknowledgedIndex index} with the result
+     * of a command. Call it before the result is passed on. It is ignored for a cluster without an id, which another one
+     * with a shorter log may replace unnoticed.
+     */
+    public void acknowledged(long index) {
+        if (id != null) {
+            acknowledgedIndex.accumulateAndGet(index, Math::max);
+        }
+    }
+
+    /** The log up to this index has all commands that this cluster has acknowledged to the client. */
+    long acknowledgedIndex() {
+        return acknowledgedIndex.get();
     }
 
     /**

@@ -13,6 +13,7 @@ import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.spi.ClientGateway;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
@@ -172,7 +173,7 @@ public final class GatewayClient<C, Q, R> implements RaftClient<C, Q, R> {
     /** Fails when the watched member is lost or cut off, because it may have applied changes that were never sent. */
     @Override
     public Flux<Change<R>> watch() {
-        return watched(ResumingWatches::fromNow);
+        return watched((watches, pin) -> watches.fromNow(pin.acknowledgedIndex()));
     }
 
     /** Continues with another member when one is lost. */
@@ -182,13 +183,13 @@ public final class GatewayClient<C, Q, R> implements RaftClient<C, Q, R> {
             return UserCodeGuard.around(Flux.error(
                     new IllegalArgumentException("A watch begins at index 1 or later, not at " + fromIndex)));
         }
-        return watched(watches -> watches.from(fromIndex));
+        return watched((watches, pin) -> watches.from(fromIndex));
     }
 
     /** Continues with another member when one is lost. */
     @Override
     public Flux<Change<R>> watch(WatchPosition position) {
-        return watched(watches -> watches.after(position));
+        return watched((watches, pin) -> watches.after(position));
     }
 
     @Override
@@ -199,13 +200,13 @@ public final class GatewayClient<C, Q, R> implements RaftClient<C, Q, R> {
     /** Continues with another member when one is lost, after the latest change or bookmark. */
     @Override
     public Flux<Change<R>> watch(String topic, WatchPosition position) {
-        return watched(watches -> watches.topic(topic, position));
+        return watched((watches, pin) -> watches.topic(topic, position));
     }
 
-    private Flux<Change<R>> watched(Function<ResumingWatches, Flux<Change<Bytes>>> watch) {
+    private Flux<Change<R>> watched(BiFunction<ResumingWatches, ClusterPin, Flux<Change<Bytes>>> watch) {
         Flux<Change<Bytes>> changes = Flux.defer(() -> {
             Attachment<C> now = attachment();
-            Flux<Change<Bytes>> remaining = watch.apply(new ResumingWatches(now.gateway(), retries));
+            Flux<Change<Bytes>> remaining = watch.apply(new ResumingWatches(now.gateway(), retries), now.pin());
             return now.pin()
                     .within(ReadAhead.of(remaining, change -> change.value().length()), this::endOfWatch);
         });

@@ -32,8 +32,14 @@ final class ResumingWatches {
         this.retries = retries;
     }
 
-    Flux<Change<Bytes>> fromNow() {
-        return new WatchProgress(cluster, cluster.watch(), null).remaining();
+    /**
+     * Drops what a member that is behind still delivers up to this index. A watch from the next index would instead
+     * replay what other clients have done since, or fail because that is compacted.
+     */
+    Flux<Change<Bytes>> fromNow(long acknowledgedIndex) {
+        return new WatchProgress(cluster, cluster.watch(), null)
+                .remaining()
+                .filter(change -> change.index() > acknowledgedIndex);
     }
 
     Flux<Change<Bytes>> from(long index) {

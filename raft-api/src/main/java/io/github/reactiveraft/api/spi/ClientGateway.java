@@ -67,6 +67,15 @@ public interface ClientGateway {
                 .collectList();
     }
 
+    /**
+     * An index that is committed, and at least that of each command whose result this node has returned so far; 0 if it
+     * knows none. A transport sends it with the results of commands, so that a client can begin its next watch after
+     * them, also on a member that is behind.
+     */
+    default long acknowledgedIndex() {
+        return 0;
+    }
+
     /** Watches the changes after the subscription. */
     Flux<Change<Bytes>> watch();
 

@@ -29,13 +29,16 @@ import io.github.reactiveraft.api.spi.TopicEvent;
 import io.github.reactiveraft.test.sim.ClientCall.Question;
 import io.github.reactiveraft.test.sim.check.Fingerprint;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.core.publisher.Sinks;
 import reactor.core.scheduler.Scheduler;
 import reactor.util.function.Tuple2;
 import reactor.util.function.Tuples;
@@ -50,9 +53,16 @@ final class SimGateway implements ClientGateway, MemberReport.Source {
     /** A call without an answer is given up after this time. */
     private static final Duration SILENCE = Duration.ofSeconds(3);
 
+    /** How long a command waits at most for an earlier watch to reach its member, which may be down. */
+    private static final Duration LONGEST_HOLD = Duration.ofMillis(100);
+
     private final SimClientLinks links;
     private final ClusterPin pin;
     private final Scheduler world;
+
+    /** The watches from now on that have not reached a member yet. */
+    private final List<Mono<Void>> watchesUnderWay = new ArrayList<>();
+
     private int readCount;
     private @Nullable SimBatch commands;
     private @Nullable SimBatch reads;
@@ -84,14 +94,31 @@ final class SimGateway implements ClientGateway, MemberReport.Source {
     @Override
     public Mono<Bytes> submit(@Nullable Ticket ticket, Bytes command) {
         String what = "submit " + ticket + " " + Fingerprint.of(command.buffer());
-        return Mono.defer(() -> {
-            SimBatch batch = ticket == null ? null : batchFor(commands, ticket.sequence(), what);
+        return afterWatches(Mono.defer(() -> {
+            SimBatch batch = ticket == null ? null : batchFor(commands, ticket.sequence(), all -> execute(what, all));
             if (batch == null) {
-                return ask(what, gateway -> gateway.submit(ticket, command));
+                return execute(what, gateway -> gateway.submit(ticket, command));
             }
             commands = batch;
             return batch.add(new BatchItem(ticket, command));
-        });
+        }));
+    }
+
+    /** On a real connection, a command cannot overtake a watch. Simulated packets could. */
+    private Mono<Bytes> afterWatches(Mono<Bytes> command) {
+        return Mono.defer(() -> watchesUnderWay.isEmpty()
+                ? command
+                : Mono.when(List.copyOf(watchesUnderWay))
+                        .timeout(LONGEST_HOLD, Mono.empty(), world)
+                        .publishOn(world)
+                        .then(command));
+    }
+
+    /** Asks for commands to be executed. Their index travels with the answer. */
+    private <T> Mono<T> execute(String what, Function<ClientGateway, Mono<T>> asking) {
+        AtomicLong index = new AtomicLong();
+        return ask(what, gateway -> asking.apply(gateway).doOnNext(done -> index.set(gateway.acknowledgedIndex())))
+                .doOnNext(done -> pin.acknowledged(index.get()));
     }
 
     @Override
@@ -103,7 +130,7 @@ final class SimGateway implements ClientGateway, MemberReport.Source {
     }
 
     private Mono<Bytes> linearizableRead(Bytes query) {
-        SimBatch batch = batchFor(reads, ++readCount, "read");
+        SimBatch batch = batchFor(reads, ++readCount, all -> ask("read", all));
         if (batch == null) {
             return ask("read", gateway -> gateway.read(query, ReadMode.LINEARIZABLE));
         }
@@ -115,11 +142,11 @@ final class SimGateway implements ClientGateway, MemberReport.Source {
      * A node takes batches on a path of their own. So a request joins a batch that is on its way, and otherwise every
      * other request starts one. Null if it goes alone.
      */
-    private @Nullable SimBatch batchFor(@Nullable SimBatch last, long number, String what) {
+    private @Nullable SimBatch batchFor(@Nullable SimBatch last, long number, Function<Function<ClientGateway, Mono<SimBatch.Answer>>, Mono<SimBatch.Answer>> network) {
         if (last != null && last.isOpen()) {
             return last;
         }
-        return number % 2 == 0 ? new SimBatch(asking -> ask(what, asking)) : null;
+        return number % 2 == 0 ? new SimBatch(network) : null;
     }
 
     /** The token travels as a number, and comes back as another. */
@@ -138,7 +165,16 @@ final class SimGateway implements ClientGateway, MemberReport.Source {
 
     @Override
     public Flux<Change<Bytes>> watch() {
-        return listen("watch", ClientGateway::watch);
+        return Flux.defer(() -> {
+            Sinks.Empty<Void> arrival = Sinks.empty();
+            Mono<Void> arrived = arrival.asMono();
+            watchesUnderWay.add(arrived);
+            Runnable release = () -> {
+                watchesUnderWay.remove(arrived);
+                arrival.tryEmitEmpty();
+            };
+            return listen("watch", gateway -> gateway.watch().doFirst(release)).doFinally(end -> release.run());
+        });
     }
 
     @Override

@@ -29,6 +29,7 @@ import io.github.reactiveraft.core.runtime.internal.loop.StatusPublisher;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -68,6 +69,7 @@ public final class ClientFrontend<C, Q, R> {
     private final ClientReads<Q, R> reads;
     private final WakeupTimer<C> wakeups;
     private final RequestObserver observer;
+    private final AtomicLong ownForwardedIndex = new AtomicLong();
 
     /** @param logTime supplies the log's time, if this node leads */
     public ClientFrontend(
@@ -189,7 +191,22 @@ public final class ClientFrontend<C, Q, R> {
         if (!claim.getAsBoolean()) {
             return Mono.empty();
         }
-        return forwarding.submit(leader, ticket, payload).map(result -> payloads.decodeDone(resultCodec, result));
+        return forwarding.submit(leader, ticket, payload).map(this::ownResult);
+    }
+
+    private R ownResult(Bytes result) {
+        ownForwardedIndex.accumulateAndGet(forwarding.acknowledgedIndex(), Math::max);
+        return payloads.decodeDone(resultCodec, result);
+    }
+
+    /** A committed index, at least that of each command of the application whose result came from another member. */
+    public long ownForwardedIndex() {
+        return ownForwardedIndex.get();
+    }
+
+    /** A committed index, at least that of each command whose result this node has returned to anybody. */
+    public long acknowledgedIndex() {
+        return Math.max(proposals.lastApplied(), forwarding.acknowledgedIndex());
     }
 
     private static Proposal proposal(@Nullable Ticket ticket, Bytes payload) {
@@ -249,7 +266,7 @@ public final class ClientFrontend<C, Q, R> {
                     return switch (forward.kind()) {
                         case SUBMIT, SUBMIT_ONCE ->
                             propose(forward.ticket(), forward.payload(), PayloadCodec.OF_MEMBERS)
-                                    .map(LeaderForwarding::done);
+                                    .map(result -> LeaderForwarding.done(result, proposals.lastApplied()));
                         case READ -> reads.answer(forward.payload()).map(LeaderForwarding::done);
                         case READ_INDEX -> reads.readIndex(true).map(LeaderForwarding::done);
                         case MEMBERS, CHANGE_MEMBERS ->

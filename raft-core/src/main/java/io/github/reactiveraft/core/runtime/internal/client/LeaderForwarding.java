@@ -20,6 +20,7 @@ import io.github.reactiveraft.core.runtime.internal.peer.PeerRetry;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -33,6 +34,7 @@ public final class LeaderForwarding {
     private final GroupContext group;
     private final RaftTransport transport;
     private final StatusPublisher publisher;
+    private final AtomicLong acknowledgedIndex = new AtomicLong();
 
     LeaderForwarding(GroupContext group, RaftTransport transport, StatusPublisher publisher) {
         this.group = group;
@@ -45,6 +47,11 @@ public final class LeaderForwarding {
         return ticket == null
                 ? write(leader, answer(leader, new Forward(Kind.SUBMIT, payload)))
                 : writeRepeatedly(leader, new Forward(Kind.SUBMIT_ONCE, ticket, payload));
+    }
+
+    /** The highest index that a leader has sent with the result of a command; from any thread. */
+    long acknowledgedIndex() {
+        return acknowledgedIndex.get();
     }
 
     /** Opens a session, and returns its number. */
@@ -110,7 +117,22 @@ public final class LeaderForwarding {
     private Mono<Bytes> answer(NodeId leader, Forward request) {
         RaftTiming timing = group.timing();
         return send(leader, request, timing.electionTimeoutMax().dividedBy(timing.heartbeat()))
+                .doOnNext(response -> acknowledgedIndex.accumulateAndGet(indexOf(response), Math::max))
                 .map(response -> result(leader, response));
+    }
+
+    /** 0 if the answer has no index. */
+    private static long indexOf(RaftResponse response) {
+        if (!(response instanceof Forwarded answer)
+                || answer.outcome() != Outcome.DONE
+                || answer.message().isEmpty()) {
+            return 0;
+        }
+        try {
+            return Long.parseLong(answer.message());
+        } catch (NumberFormatException otherText) {
+            return 0;
+        }
     }
 
     /**
@@ -186,7 +208,12 @@ public final class LeaderForwarding {
         return new Forwarded(Outcome.DONE, result, "", null);
     }
 
-    /** Likewise, with an index or the number of a session. */
+    /** The answer to a forwarded command, which is in the log up to this committed index. */
+    static Forwarded done(Bytes result, long acknowledgedIndex) {
+        return new Forwarded(Outcome.DONE, result, Long.toString(acknowledgedIndex), null);
+    }
+
+    /** The answer to a forwarded request for an index or for a session. */
     static Forwarded done(long number) {
         return done(Bytes.of(ByteBuffer.allocate(Long.BYTES).putLong(number).array()));
     }

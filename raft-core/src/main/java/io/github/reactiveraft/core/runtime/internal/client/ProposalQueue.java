@@ -42,6 +42,7 @@ public final class ProposalQueue<R> {
     private List<PendingEntries<R>> offered = List.of();
     private @Nullable RaftException closed;
     private @Nullable ExecutionStage<R> stage;
+    private volatile long lastApplied;
 
     /** @param logTime supplies the log's time, if this node leads */
     ProposalQueue(RaftLoop loop, NodeId self, RaftLimits limits, LongSupplier logTime) {
@@ -176,6 +177,7 @@ public final class ProposalQueue<R> {
 
     /** Answers the request that waits for this entry, if there is one. */
     public void applied(long index, Applied<R> applied) {
+        lastApplied = index;
         PendingEntries<R> head = placed.peek();
         if (head != null && head.nextIndex == index) {
             if (head.nextIndex++ == head.lastIndex) {
@@ -208,6 +210,11 @@ public final class ProposalQueue<R> {
             stage.close(StatusPublisher.ended(cause));
         }
         offerAll();
+    }
+
+    /** At least the index of each proposal that has its result; from any thread. */
+    long lastApplied() {
+        return lastApplied;
     }
 
     private void fail(List<PendingEntries<R>> batch, RaftException cause) {

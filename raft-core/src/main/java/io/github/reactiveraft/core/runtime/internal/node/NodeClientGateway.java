@@ -159,6 +159,11 @@ public final class NodeClientGateway<C, Q, R> implements ClientGateway, MemberRe
     }
 
     @Override
+    public long acknowledgedIndex() {
+        return frontend.acknowledgedIndex();
+    }
+
+    @Override
     public Flux<Change<Bytes>> watch() {
         return watched(watches.watch().map(this::encoded));
     }

@@ -180,7 +180,7 @@ public final class NodeRuntime<C, Q, R> {
         frontend = new ClientFrontend<>(
                 loop, machine, group, transport, publisher, logClock::now, Mono.defer(this::versions), meters);
         watches = newWatchRegistry();
-        localWatches = new LocalWatches<>(watches, machine::resultCodec);
+        localWatches = new LocalWatches<>(watches, machine::resultCodec, frontend::ownForwardedIndex);
         replica = new Replica<>(machine, group.use()::changing, SnapshotDigests.areUsed(group, storage));
         digests = new StateDigests<>(group, replica, machine.resultCodec());
         Stopwatch applies = meters.stopwatch(NodeMetrics.Listener::applied);

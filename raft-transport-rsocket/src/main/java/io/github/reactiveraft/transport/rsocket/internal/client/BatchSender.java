@@ -1,6 +1,7 @@
 package io.github.reactiveraft.transport.rsocket.internal.client;
 
 import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.spi.BatchItem;
 import io.github.reactiveraft.transport.rsocket.internal.connection.Endpoint;
 import io.github.reactiveraft.transport.rsocket.internal.wire.Batch;
@@ -36,7 +37,7 @@ final class BatchSender {
         return calls.ask(
                         route,
                         () -> requests.batch(batch),
-                        (target, payload) -> batchAnswer(items.size(), target, payload))
+                        (target, payload) -> batchAnswer(items.size(), target, calls.acknowledged(payload)))
                 .map(answer -> complete(batcher, items, answer))
                 .doOnError(failure -> batcher.deferSends(() -> items.forEach(item -> item.fail(failure))))
                 .onErrorComplete()
@@ -46,8 +47,9 @@ final class BatchSender {
     }
 
     private Mono<Void> sendAlone(RequestBatcher.Item item) {
-        return calls.ask(route, ClientRequest.of(item.request()))
-                .doOnNext(answer -> item.succeed(answer.data()))
+        ClientRequest request = ClientRequest.of(item.request());
+        return calls.ask(route, () -> requests.payload(request), (target, payload) -> calls.acknowledged(payload))
+                .doOnNext(item::succeed)
                 .doOnError(item::fail)
                 .onErrorComplete()
                 .then();
@@ -55,16 +57,12 @@ final class BatchSender {
 
     private record BatchAnswer(Endpoint target, List<Batch.Answer> answers) {}
 
-    private static BatchAnswer batchAnswer(int count, Endpoint target, Payload payload) {
-        try {
-            List<Batch.Answer> answers = Batch.decodeAnswers(WireFormat.copyOf(payload.sliceData()), count);
-            if (answers == null) {
-                throw new RaftException.OutcomeUnknown(target + " sent an unreadable answer", null);
-            }
-            return new BatchAnswer(target, answers);
-        } finally {
-            payload.release();
+    private static BatchAnswer batchAnswer(int count, Endpoint target, Bytes data) {
+        List<Batch.Answer> answers = Batch.decodeAnswers(data, count);
+        if (answers == null) {
+            throw new RaftException.OutcomeUnknown(target + " sent an unreadable answer", null);
         }
+        return new BatchAnswer(target, answers);
     }
 
     /** Completes the items, and returns those that must be sent again, alone. */

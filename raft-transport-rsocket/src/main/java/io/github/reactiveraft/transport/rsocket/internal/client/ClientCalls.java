@@ -94,8 +94,7 @@ public final class ClientCalls implements MemberReport.Source, ClientGateway {
                                         () -> requests.payload(
                                                 new ClientRequest(Operation.SUBMIT, ticket, -1, command),
                                                 TraceMetadata.encode(context)),
-                                        (target, payload) ->
-                                                RoutedCalls.answer(payload).data())));
+                                        (target, payload) -> calls.acknowledged(payload))));
     }
 
     @Override

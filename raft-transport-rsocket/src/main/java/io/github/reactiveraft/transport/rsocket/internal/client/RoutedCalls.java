@@ -66,6 +66,13 @@ final class RoutedCalls {
         }
     }
 
+    /** The data of the answer to commands or linearizable reads. Only commands have an index, which is noted. */
+    Bytes acknowledged(Payload payload) {
+        Answer answer = answer(payload);
+        requests.pin().acknowledged(answer.index());
+        return answer.data();
+    }
+
     /** Counts a batch towards the warm-up, whose failures say nothing about the member. */
     void onBatch(CallRouter route) {
         boolean hasBegun = links.connections()

@@ -20,10 +20,12 @@ import io.github.reactiveraft.transport.rsocket.internal.wire.ClientErrors;
 import io.github.reactiveraft.transport.rsocket.internal.wire.ClientRequest;
 import io.github.reactiveraft.transport.rsocket.internal.wire.MembersTextCodec;
 import io.github.reactiveraft.transport.rsocket.internal.wire.TraceMetadata;
+import io.netty.buffer.ByteBuf;
 import io.rsocket.Payload;
 import io.rsocket.RSocket;
 import io.rsocket.frame.ErrorFrameCodec;
 import io.rsocket.util.ByteBufPayload;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
@@ -164,7 +166,7 @@ final class ClientRequestHandler implements RSocket {
             case SUBMIT ->
                 gateway.submit(request.ticket(), request.data()).map(result -> {
                     requireMemory(request, result);
-                    return Reply.of(result);
+                    return Reply.of(result, gateway.acknowledgedIndex());
                 });
             case READ -> read(request);
             case BATCH -> batch(request);
@@ -232,9 +234,14 @@ final class ClientRequestHandler implements RSocket {
     }
 
     private Mono<Reply> batch(ClientRequest request) {
-        return CheckedBatch.execute(gateway, Batch.decode(request.data()), this::refusalOf)
-                .map(outcomes -> () -> ByteBufPayload.create(
-                        Batch.encodeAnswers(outcomes, failure -> ClientErrors.text(asRaftException(failure)))));
+        List<BatchItem> items = Batch.decode(request.data());
+        boolean hasCommand = items.stream().anyMatch(item -> item.ticket() != null);
+        return CheckedBatch.execute(gateway, items, this::refusalOf).map(outcomes -> () -> {
+            ByteBuf answers = Batch.encodeAnswers(outcomes, failure -> ClientErrors.text(asRaftException(failure)));
+            return hasCommand
+                    ? ByteBufPayload.create(answers, Reply.metadata(gateway.acknowledgedIndex()))
+                    : ByteBufPayload.create(answers);
+        });
     }
 
     private @Nullable RaftException refusalOf(BatchItem item) {

@@ -4,6 +4,7 @@ import io.github.reactiveraft.api.Change;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.spi.TopicEvent;
 import io.github.reactiveraft.transport.rsocket.internal.wire.PositionCodec;
+import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.rsocket.Payload;
 import io.rsocket.util.ByteBufPayload;
@@ -27,7 +28,7 @@ interface Reply {
     }
 
     static Reply of(Bytes data, long index) {
-        return () -> ByteBufPayload.create(Unpooled.wrappedBuffer(data.buffer()), Unpooled.wrappedBuffer(bytes(index)));
+        return () -> ByteBufPayload.create(Unpooled.wrappedBuffer(data.buffer()), metadata(index));
     }
 
     static Reply of(Change<Bytes> change, boolean withPosition) {
@@ -47,6 +48,10 @@ interface Reply {
         return () -> ByteBufPayload.create(
                 Unpooled.EMPTY_BUFFER,
                 Unpooled.wrappedBuffer(PositionCodec.bookmark(event.position()).buffer()));
+    }
+
+    static ByteBuf metadata(long index) {
+        return Unpooled.wrappedBuffer(bytes(index));
     }
 
     private static byte[] bytes(long number) {
