@@ -109,7 +109,7 @@ final class BackgroundSubscriptions {
             if (!run.simulation().isRunning()) {
                 subscribedAtMove = run.moveCount();
             }
-            source.subscribe(new Open<>(Operators.toCoreSubscriber(subscriber)));
+            source.subscribe(new Open<>(Operators.toCoreSubscriber(subscriber), source instanceof Mono));
         };
     }
 
@@ -210,11 +210,13 @@ final class BackgroundSubscriptions {
     private final class Open<T> implements CoreSubscriber<T>, Subscription {
 
         private final CoreSubscriber<? super T> actual;
+        private final boolean isSingle;
         private final AtomicBoolean isOver = new AtomicBoolean();
         private Subscription upstream = Operators.emptySubscription();
 
-        Open(CoreSubscriber<? super T> actual) {
+        Open(CoreSubscriber<? super T> actual, boolean isSingle) {
             this.actual = actual;
+            this.isSingle = isSingle;
         }
 
         @Override
@@ -226,6 +228,9 @@ final class BackgroundSubscriptions {
         public void onSubscribe(Subscription subscription) {
             upstream = subscription;
             open.add(this);
+            if (isSingle) {
+                run.callBegan(this);
+            }
             actual.onSubscribe(this);
         }
 
@@ -238,7 +243,7 @@ final class BackgroundSubscriptions {
 
         @Override
         public void onError(Throwable failure) {
-            open.remove(this);
+            forget();
             if (!isOver.getAndSet(true)) {
                 actual.onError(failure);
             }
@@ -246,7 +251,7 @@ final class BackgroundSubscriptions {
 
         @Override
         public void onComplete() {
-            open.remove(this);
+            forget();
             if (!isOver.get()) {
                 actual.onComplete();
             }
@@ -259,8 +264,13 @@ final class BackgroundSubscriptions {
 
         @Override
         public void cancel() {
-            open.remove(this);
+            forget();
             upstream.cancel();
+        }
+
+        private void forget() {
+            open.remove(this);
+            run.callEnded(this);
         }
     }
 }

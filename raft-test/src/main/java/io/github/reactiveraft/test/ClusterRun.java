@@ -1,10 +1,15 @@
 package io.github.reactiveraft.test;
 
 import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.test.sim.IdleTime;
 import io.github.reactiveraft.test.sim.SimMachines;
 import io.github.reactiveraft.test.sim.Simulation;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -21,8 +26,11 @@ final class ClusterRun {
     private static final Duration POLL = Duration.ofMillis(10);
     private static final Duration RETRY_PAUSE = Duration.ofMillis(50);
 
-    /** The heartbeats of a longer wait would take so much real time that the test would seem to hang. */
-    static final Duration LONGEST_WAIT = Duration.ofDays(1);
+    /** The heartbeats of this time take seconds, so a longer wait skips idle time. */
+    private static final Duration LONGEST_SIMULATED = Duration.ofHours(1);
+
+    /** A call that takes longer waits for a later event, and does not keep idle time from being skipped. */
+    private static final Duration LONGEST_CALL = Duration.ofSeconds(15);
 
     private final SimMachines cluster;
     private final Simulation simulation;
@@ -30,6 +38,10 @@ final class ClusterRun {
     private final Scheduler clients;
     private final Thread owner = Thread.currentThread();
     private final AtomicLong moveCount = new AtomicLong();
+
+    /** When each subscription to a Mono of the cluster began, until it ends; which may be on any thread. */
+    private final Map<Object, Duration> openCalls = new ConcurrentHashMap<>();
+
     private long callCount;
     private Runnable beforeUse = () -> {};
 
@@ -42,7 +54,7 @@ final class ClusterRun {
         this.cluster = cluster;
         this.simulation = cluster.simulation();
         this.reproduction = reproduction;
-        this.clients = simulation.scheduler();
+        this.clients = simulation.testScheduler();
     }
 
     /** The scheduler of everybody outside the nodes: what a test does there is never in the middle of a node's step. */
@@ -54,8 +66,53 @@ final class ClusterRun {
         return simulation.elapsed();
     }
 
+    static boolean isLong(Duration wait) {
+        return wait.compareTo(LONGEST_SIMULATED) > 0;
+    }
+
     void advance(Duration duration) {
+        if (isLong(duration)) {
+            skip(duration);
+        } else {
+            simulate(duration);
+        }
+    }
+
+    void skip(Duration duration) {
+        catchUp();
+        TimeSkip skip = newSkip();
+        Duration start = elapsed();
+        for (Duration left = duration; !left.isZero(); left = duration.minus(elapsed().minus(start))) {
+            Duration idle = skip.ahead(left);
+            if (idle.isZero()) {
+                simulate(Collections.min(List.of(left, POLL)));
+            } else {
+                skip.skip(idle);
+            }
+        }
+        simulate(Duration.ZERO);
+    }
+
+    TimeSkip newSkip() {
+        return new TimeSkip(this, new IdleTime(cluster));
+    }
+
+    private void simulate(Duration duration) {
         runUntil(() -> false, duration);
+    }
+
+    void callBegan(Object subscription) {
+        openCalls.put(subscription, elapsed());
+    }
+
+    void callEnded(Object subscription) {
+        openCalls.remove(subscription);
+    }
+
+    /** Whether a call may only be waiting for a message or a retry, for which skipped time does not count. */
+    boolean hasRecentCall() {
+        Duration since = elapsed().minus(LONGEST_CALL);
+        return openCalls.values().stream().anyMatch(begun -> begun.compareTo(since) > 0);
     }
 
     boolean runUntil(BooleanSupplier condition, Duration limit) {
@@ -91,16 +148,7 @@ final class ClusterRun {
         Duration due = postponed;
         if (!due.isZero()) {
             postponed = Duration.ZERO;
-            requireSimulable(due);
             advance(due);
-        }
-    }
-
-    void requireSimulable(Duration wait) {
-        if (wait.compareTo(LONGEST_WAIT) > 0) {
-            throw failure(
-                    "a StepVerifier waits for more than " + LONGEST_WAIT
-                            + " of virtual time, which the cluster does not simulate by itself: wait less, use a ServiceTester, or call cluster.advance(..)");
         }
     }
 

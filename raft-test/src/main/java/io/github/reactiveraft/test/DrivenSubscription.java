@@ -43,6 +43,9 @@ final class DrivenSubscription<T> implements CoreSubscriber<T>, Subscription {
     @Override
     public void onSubscribe(Subscription subscription) {
         upstream = subscription;
+        if (isSingle) {
+            driver.run().callBegan(this);
+        }
         subscriber.onSubscribe(this);
     }
 
@@ -120,6 +123,7 @@ final class DrivenSubscription<T> implements CoreSubscriber<T>, Subscription {
 
     private void end() {
         isOver = true;
+        driver.run().callEnded(this);
         driver.stopWaiting(this);
     }
 }

@@ -100,7 +100,7 @@ final class MachineFaults {
         machine.process().ifPresent(process -> {
             process.stallStateMachine(true);
             cluster.simulation()
-                    .scheduler()
+                    .testScheduler()
                     .schedule(() -> process.stallStateMachine(false), duration.toNanos(), TimeUnit.NANOSECONDS);
         });
     }

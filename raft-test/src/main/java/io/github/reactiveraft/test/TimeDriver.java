@@ -96,13 +96,22 @@ final class TimeDriver {
 
     /** Moves time by so much; from outside only. */
     void advance(Duration duration) {
+        fromOutside(() -> run.advance(duration));
+    }
+
+    /** Like {@link #advance}, but skips idle time however short the duration is. */
+    void skip(Duration duration) {
+        fromOutside(() -> run.skip(duration));
+    }
+
+    private void fromOutside(Runnable move) {
         run.requireOwner();
         if (mode != Mode.STANDING) {
             throw new IllegalStateException("Time moves already: delay something on the cluster's scheduler() instead");
         }
         mode = Mode.ADVANCING;
         try {
-            undriven.leaveOut(() -> run.advance(duration));
+            undriven.leaveOut(move);
         } finally {
             mode = Mode.STANDING;
         }

@@ -124,7 +124,7 @@ final class VerifierClock extends CountDownLatch {
             if (wait.mayNeedTime() || wait.hasBackgroundWork()) {
                 wait.pass(duration, VerifierClock.this::isDone);
             } else {
-                wait.skip(duration);
+                wait.passWithoutClusters(duration);
             }
         }
     }

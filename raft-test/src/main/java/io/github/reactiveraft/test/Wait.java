@@ -4,7 +4,9 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import java.time.Duration;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -34,15 +36,13 @@ final class Wait {
     private static final Duration REAL_LIMIT = Duration.ofMinutes(1);
     private static final Duration REAL_TURN = Duration.ofMillis(1);
 
-    /** While no cluster runs, a turn takes this part of the time so far. */
-    private static final int SKIP_STEPS = 1_000;
-
     private final List<Baseline> baselines;
     private final boolean isReal;
     private final String complaint;
     private final BooleanSupplier hasStep;
     private final CountDownLatch never = new CountDownLatch(1);
     private @Nullable VirtualTimeScheduler reactorTime;
+    private @Nullable ReactorTimers reactorTimers;
 
     /** How much of that time the clusters have had, or will get. */
     private long reactorNanos;
@@ -75,7 +75,8 @@ final class Wait {
     }
 
     /** Keeps the scheduler of {@code withVirtualTime} at the pace of the clusters. */
-    void keepPace(VirtualTimeScheduler scheduler) {
+    void keepPace(VirtualTimeScheduler scheduler) throws ReflectiveOperationException {
+        reactorTimers = new ReactorTimers(scheduler);
         reactorTime = scheduler;
         reactorNanos = scheduler.now(NANOSECONDS);
         baselines.forEach(baseline -> baseline.driver().run().beforeUse(this::noteOtherAdvances));
@@ -179,21 +180,39 @@ final class Wait {
     /** Lets so much virtual time pass in the clusters that may be meant, unless the wait is over before. */
     void pass(Duration duration, BooleanSupplier isOver) {
         List<TimeDriver> unknown = suspected();
+        Map<TimeDriver, TimeSkip> skips = new HashMap<>();
         Duration passed = Duration.ZERO;
         do {
             List<TimeDriver> clusters = isOver.getAsBoolean()
                     ? List.of()
                     : observed(usesCluster() ? drivers(Baseline::isUsed) : unknown, passed);
+            skips.keySet().retainAll(clusters);
             Duration left = duration.minus(passed);
-            Duration length =
-                    Collections.min(List.of(left, clusters.isEmpty() ? TURN.plus(passed.dividedBy(SKIP_STEPS)) : TURN));
+            Duration idle =
+                    clusters.isEmpty() || ClusterRun.isLong(duration) ? idle(clusters, skips, left) : Duration.ZERO;
+            Duration length = idle.isZero() ? Collections.min(List.of(left, TURN)) : idle;
             if (reactorTime != null) {
                 drivers(baseline -> !clusters.contains(baseline.driver()))
                         .forEach(other -> other.run().postpone(length));
             }
-            turn(clusters, length, reactorTime == null ? isOver : () -> false);
+            if (idle.isZero()) {
+                turn(clusters, length, reactorTime == null ? isOver : () -> false);
+            } else {
+                skips.values().forEach(skip -> skip.skip(length));
+                advanceReactor(length);
+            }
             passed = passed.plus(length);
         } while (passed.compareTo(duration) < 0 && (reactorTime != null || !isOver.getAsBoolean()));
+    }
+
+    /** How long nothing happens in these clusters or in Reactor's time. It leaves a turn for what comes then. */
+    private Duration idle(List<TimeDriver> clusters, Map<TimeDriver, TimeSkip> skips, Duration left) {
+        Duration idle = (reactorTimers == null ? left : reactorTimers.untilNext(left)).minus(TURN);
+        for (TimeDriver cluster : clusters) {
+            TimeSkip skip = skips.computeIfAbsent(cluster, absent -> absent.run().newSkip());
+            idle = Collections.min(List.of(idle, skip.ahead(left)));
+        }
+        return idle.isNegative() ? Duration.ZERO : idle;
     }
 
     /**
@@ -209,13 +228,9 @@ final class Wait {
                 return true;
             }
             boolean isOfThisTest = isMeant || driver.isOfRunningTest() || isNewest(baseline);
-            if (isOfThisTest && driver.background().isAnyOpen()) {
-                driver.run().requireSimulable(passed);
-                return true;
-            }
-            // The chain may have a timer on the cluster's scheduler.
-            return driver.undriven().count() != baseline.undrivenCount()
-                    && passed.compareTo(ClusterRun.LONGEST_WAIT) < 0;
+            // With undriven tasks, the chain may have a timer on the cluster's scheduler.
+            return (isOfThisTest && driver.background().isAnyOpen())
+                    || driver.undriven().count() != baseline.undrivenCount();
         });
     }
 
@@ -228,7 +243,7 @@ final class Wait {
     }
 
     /** Advances Reactor's time just as it would without any cluster. */
-    void skip(Duration duration) {
+    void passWithoutClusters(Duration duration) {
         postpone(duration);
         reactorNanos += duration.toNanos();
         Objects.requireNonNull(reactorTime).advanceTimeBy(duration);
@@ -236,8 +251,14 @@ final class Wait {
 
     private void turn(List<TimeDriver> clusters, Duration length, BooleanSupplier isOver) {
         clusters.forEach(cluster -> cluster.moveFor(this, length, isOver));
+        if (!isOver.getAsBoolean()) {
+            advanceReactor(length);
+        }
+    }
+
+    private void advanceReactor(Duration length) {
         VirtualTimeScheduler scheduler = reactorTime;
-        if (scheduler != null && !isOver.getAsBoolean()) {
+        if (scheduler != null) {
             // Without a task, the scheduler would save the time up, and later timers would fire at once.
             if (!hasLastTask) {
                 hasLastTask = true;

@@ -7,6 +7,14 @@ public interface NodeTime {
     long nanos();
 
     /**
+     * The monotonic nanoseconds by which the log time advances; by default {@link #nanos}. A clock in virtual time may
+     * move them ahead together with the wall clock, so that a state machine's timers become due while no timeout ends.
+     */
+    default long logNanos() {
+        return nanos();
+    }
+
+    /**
      * Milliseconds since the epoch by the wall clock, which may jump. It is used only to align the log time with the
      * wall clock.
      */

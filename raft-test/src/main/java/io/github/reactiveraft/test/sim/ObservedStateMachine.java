@@ -2,9 +2,12 @@ package io.github.reactiveraft.test.sim;
 
 import io.github.reactiveraft.api.ApplyContext;
 import io.github.reactiveraft.api.StateMachine;
+import io.github.reactiveraft.api.Wakeup;
 import io.github.reactiveraft.api.model.EntryId;
 import io.github.reactiveraft.test.replicas.ForwardingMachine;
 import java.nio.ByteBuffer;
+import java.time.Instant;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.reactivestreams.Publisher;
 import reactor.core.publisher.Flux;
@@ -22,6 +25,7 @@ class ObservedStateMachine<C, Q, R> extends ForwardingMachine<C, Q, R> {
     private final StateMachine<C, Q, R> machine;
     private final Listener<C> listener;
     private final Consumer<Throwable> failures;
+    private Consumer<Optional<Instant>> wakeups = next -> {};
 
     /** Hears of every command before it is applied. */
     interface Listener<C> {
@@ -47,6 +51,18 @@ class ObservedStateMachine<C, Q, R> extends ForwardingMachine<C, Q, R> {
                     "The state machine threw at index " + context.index() + ": " + thrown, thrown));
             throw thrown;
         }
+    }
+
+    /** Sets who hears the time of the next wake-up, whenever the node asks for it. */
+    void onWakeup(Consumer<Optional<Instant>> next) {
+        wakeups = next;
+    }
+
+    @Override
+    public Optional<Wakeup<C>> nextWakeup() {
+        Optional<Wakeup<C>> next = machine.nextWakeup();
+        wakeups.accept(next.map(Wakeup::at));
+        return next;
     }
 
     /** A throw here would cost the node a comparison and nothing else, so that nobody might ever see it. */

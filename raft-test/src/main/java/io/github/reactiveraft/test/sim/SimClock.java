@@ -33,8 +33,13 @@ final class SimClock implements NodeTime {
     }
 
     @Override
+    public long logNanos() {
+        return nanos() + simulation.skippedNanos();
+    }
+
+    @Override
     public long wallMillis() {
-        return WALL_CLOCK_ORIGIN + wallError + TimeUnit.NANOSECONDS.toMillis(simulation.nanos());
+        return WALL_CLOCK_ORIGIN + wallError + TimeUnit.NANOSECONDS.toMillis(simulation.nanos() + simulation.skippedNanos());
     }
 
     /** Runs so many times as fast as the world from now on; delays under way keep their length. */

@@ -12,6 +12,7 @@ import io.github.reactiveraft.test.replicas.TemporaryStores;
 import io.github.reactiveraft.test.sim.check.SafetyChecks;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -294,6 +295,11 @@ public final class SimCluster<C, Q, R> extends SimMachines implements AutoClosea
 
     NodeFailures failures() {
         return failures;
+    }
+
+    @Override
+    Collection<SimGroup> applicationGroups() {
+        return List.of(group);
     }
 
     @Override

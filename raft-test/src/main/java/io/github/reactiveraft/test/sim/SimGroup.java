@@ -7,6 +7,7 @@ import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.api.model.SnapshotMeta;
 import io.github.reactiveraft.api.spi.LogStorage;
+import io.github.reactiveraft.api.spi.NodeTime;
 import io.github.reactiveraft.core.protocol.Effect;
 import io.github.reactiveraft.core.protocol.Event;
 import io.github.reactiveraft.core.protocol.RaftView;
@@ -29,6 +30,7 @@ public final class SimGroup {
     private final SafetyChecks checks;
     private final ClusterObserver observer;
     private final SortedMap<NodeId, ComparedMachine<?, ?, ?>> replicas = new TreeMap<>();
+    private final GroupTimer timer = new GroupTimer();
     private final List<Object> applied = new ArrayList<>();
     private final SortedMap<NodeId, List<Object>> appliedByNode = new TreeMap<>();
     private @Nullable ReplicaComparison<?, ?, ?> comparison;
@@ -82,11 +84,21 @@ public final class SimGroup {
         return new SimStorage(unobserved, node, observer);
     }
 
-    StepObserver observer(NodeId node) {
+    GroupTimer timer() {
+        return timer;
+    }
+
+    /** Whether a state machine runs on any node. */
+    boolean hasReplicas() {
+        return !replicas.isEmpty();
+    }
+
+    StepObserver observer(NodeId node, NodeTime clock) {
         return new StepObserver() {
             @Override
             public void onStep(Event event, List<Effect> effects, RaftView view) {
                 stepCount++;
+                timer.onStep(node, clock, event, view);
                 observer.onStep(node, event, effects, view);
             }
 
@@ -122,15 +134,20 @@ public final class SimGroup {
         ObservedStateMachine.Listener<C> listener =
                 (id, command, encoded) -> onApplied(node, observer.onApplied(node, id, encoded), command);
         Consumer<Throwable> thrown = failures.andThen(cause -> onEnded(node));
+        ObservedStateMachine<C, Q, R> observed;
         if (own instanceof FileStateMachine<C, Q, R> withFiles) {
-            return new ObservedFileMachine<>(withFiles, compared, listener, thrown);
+            observed = new ObservedFileMachine<>(withFiles, compared, listener, thrown);
+        } else if (own instanceof BlockingStateMachine) {
+            observed = new ObservedBlockingMachine<>(compared, listener, thrown);
+        } else {
+            observed = new ObservedStateMachine<>(compared, listener, thrown);
         }
-        return own instanceof BlockingStateMachine
-                ? new ObservedBlockingMachine<>(compared, listener, thrown)
-                : new ObservedStateMachine<>(compared, listener, thrown);
+        observed.onWakeup(next -> timer.onWakeup(node, next));
+        return observed;
     }
 
     private void onApplied(NodeId node, long applicationIndex, Object command) {
+        timer.onApplied();
         for (List<Object> commands : List.of(applied, appliedBy(node))) {
             if (applicationIndex == commands.size() + 1) {
                 commands.add(command);
@@ -146,6 +163,7 @@ public final class SimGroup {
 
     /** The state machine on a node is no longer compared. */
     void onEnded(NodeId node) {
+        timer.onEnded(node);
         Optional.ofNullable(replicas.remove(node)).ifPresent(ComparedMachine::leave);
     }
 

@@ -75,8 +75,8 @@ public final class SimHost extends SimMachine {
                 .memory(MEMORY_BYTES)
                 .warmUp(false)
                 .observe(
-                        cluster.catalog().observer(id()),
-                        group -> cluster.group(group).observer(id()));
+                        cluster.catalog().observer(id(), fresh.time()),
+                        group -> cluster.group(group).observer(id(), fresh.time()));
         for (var kind : kinds.entrySet()) {
             server = server.kind(kind.getKey(), group -> machine(fresh, group, kind.getValue()));
         }

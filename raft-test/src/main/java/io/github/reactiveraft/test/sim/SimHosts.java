@@ -6,6 +6,7 @@ import io.github.reactiveraft.api.host.GroupId;
 import io.github.reactiveraft.api.host.HostAdmin;
 import io.github.reactiveraft.api.host.HostClient;
 import io.github.reactiveraft.api.host.internal.CatalogClient;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -94,6 +95,11 @@ public final class SimHosts extends SimMachines {
     /** Replaces the listener. The default listener fails the run whenever a host or a replica fails. */
     public void listen(Listener next) {
         listener = next;
+    }
+
+    @Override
+    Collection<SimGroup> applicationGroups() {
+        return groups.values();
     }
 
     @Override

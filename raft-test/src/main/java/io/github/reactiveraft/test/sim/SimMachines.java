@@ -3,6 +3,7 @@ package io.github.reactiveraft.test.sim;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftSettings;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -65,6 +66,8 @@ public abstract class SimMachines {
     }
 
     abstract Optional<String> wrongSnapshot(boolean isStrict);
+    /** The groups that run the application's state machines. */
+    abstract Collection<SimGroup> applicationGroups();
 
     /** The first settings of each machine. */
     List<RaftSettings> settings() {

@@ -69,7 +69,7 @@ final class SimNode<C, Q, R> extends SimMachine {
                 .time(fresh.time())
                 .maxFeatureLevel(cluster.spec.maxFeatureLevel())
                 .random(random(fresh))
-                .observe(new Observer())
+                .observe(new Observer(group.observer(id(), fresh.time())))
                 .start()
                 .subscribe(node -> onStarted(fresh, node), cause -> onFailed(fresh, cause));
     }
@@ -203,7 +203,11 @@ final class SimNode<C, Q, R> extends SimMachine {
     }
 
     private final class Observer implements StepObserver {
-        private final StepObserver checked = group.observer(id());
+        private final StepObserver checked;
+
+        Observer(StepObserver checked) {
+            this.checked = checked;
+        }
 
         @Override
         public void onStep(Event event, List<Effect> effects, RaftView view) {

@@ -78,7 +78,7 @@ final class SimScheduler implements Scheduler {
 
     @Override
     public long now(TimeUnit unit) {
-        return unit.convert(simulation.nanos(), TimeUnit.NANOSECONDS);
+        return unit.convert(simulation.nanosOf(queue), TimeUnit.NANOSECONDS);
     }
 
     @Override
@@ -192,7 +192,8 @@ final class SimScheduler implements Scheduler {
 
         Disposable startAt(long due) {
             simulation.schedule(queue, due, scope, () -> {
-                startAt(due + period);
+                // A skip may have moved this run forward.
+                startAt(simulation.nanos() + period);
                 arrive(new QueuedTask(scope, task));
             });
             return scope;

@@ -6,8 +6,8 @@ import reactor.core.Disposable;
 /** Something to be run at an instant. Cancelling takes no search: the task stays queued and is skipped when due. */
 final class SimTask implements Disposable, Comparable<SimTask> {
 
-    private final long at;
-    private final long tie;
+    private long at;
+    private long tie;
     private final long sequence;
     private final int queue;
     private final TaskScope scope;
@@ -24,6 +24,12 @@ final class SimTask implements Disposable, Comparable<SimTask> {
 
     long at() {
         return at;
+    }
+
+    /** Only while it is in no queue. */
+    void moveTo(long newAt, long newTie) {
+        at = newAt;
+        tie = newTie;
     }
 
     long sequence() {

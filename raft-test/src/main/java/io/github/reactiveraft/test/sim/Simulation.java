@@ -5,12 +5,16 @@ import io.github.reactiveraft.test.logs.NodeLogs;
 import io.github.reactiveraft.test.replicas.ReplicasDiffer;
 import io.github.reactiveraft.test.sim.check.Fingerprint;
 import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.PriorityQueue;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import reactor.core.scheduler.Scheduler;
 
@@ -30,11 +34,14 @@ public final class Simulation {
     private final String reproduction;
     private final Thread owner = Thread.currentThread();
     private final PriorityQueue<SimTask> queue = new PriorityQueue<>();
+    private final Set<Integer> testQueues = new HashSet<>();
     private final Trace trace = new Trace();
     private final TaskScope world = new TaskScope(null);
     private final NodeLogs logs = new NodeLogs(this::author);
     private TaskScope running = world;
     private long now;
+    private long skippedNanos;
+    private long testTaskCount;
     private long sequence;
     private int queueCount;
     private int instantTaskCount;
@@ -67,9 +74,9 @@ public final class Simulation {
         return seed;
     }
 
-    /** How much virtual time has passed. */
+    /** How much virtual time has passed, including what was skipped. */
     public Duration elapsed() {
-        return Duration.ofNanos(now);
+        return Duration.ofNanos(now + skippedNanos);
     }
 
     /**
@@ -83,6 +90,12 @@ public final class Simulation {
     /** A scheduler in virtual time, for clients and for tests of single operators. */
     public Scheduler scheduler() {
         return new SimScheduler(this, SchedulerHost.of(new TaskScope(world)), () -> 0);
+    }
+
+    /** Like {@link #scheduler()}, but time that is {@link IdleTime skipped} counts for its clock and its delays. */
+    public Scheduler testScheduler() {
+        testQueues.add(queueCount);
+        return scheduler();
     }
 
     /** A new process with its own schedulers, clock and randomness. It can be killed. */
@@ -226,8 +239,45 @@ public final class Simulation {
         return hasExactClocks;
     }
 
+    /** The time that was simulated, without what was skipped. */
     long nanos() {
         return now;
+    }
+
+    long skippedNanos() {
+        return skippedNanos;
+    }
+
+    /** The time as the scheduler with this queue tells it. */
+    long nanosOf(int queueId) {
+        return testQueues.contains(queueId) ? now + skippedNanos : now;
+    }
+
+    /** The number of tasks that have run on {@link #testScheduler test schedulers}. */
+    long testTaskCount() {
+        return testTaskCount;
+    }
+
+    /** {@link Long#MAX_VALUE} if the test schedulers have no task. */
+    long nanosUntilTestTask() {
+        return testTasks().mapToLong(task -> task.at() - now).min().orElse(Long.MAX_VALUE);
+    }
+
+    /** Lets time pass only for test schedulers, wall clocks and the log time; at most {@link #nanosUntilTestTask}. */
+    void skip(long nanos) {
+        note("skip " + Duration.ofNanos(nanos));
+        skippedNanos += nanos;
+        List<SimTask> moved = testTasks().toList();
+        queue.removeIf(task -> testQueues.contains(task.queue()));
+        for (SimTask task : moved) {
+            long due = task.at() - nanos;
+            task.moveTo(due, tie(task.queue(), due));
+            queue.add(task);
+        }
+    }
+
+    private Stream<SimTask> testTasks() {
+        return queue.stream().filter(task -> testQueues.contains(task.queue()) && !task.isDisposed());
     }
 
     /**
@@ -251,12 +301,14 @@ public final class Simulation {
     SimTask schedule(int queueId, long at, TaskScope scope, Runnable action) {
         requireOwner();
         long due = Math.max(at, now);
-        // All tasks of a queue share the tie at one instant, which leaves the sequence to order them: first in, first
-        // out.
-        long tie = Fingerprint.combine(Fingerprint.combine(seed, queueId), due);
-        SimTask task = new SimTask(due, tie, sequence++, queueId, scope, action);
+        SimTask task = new SimTask(due, tie(queueId, due), sequence++, queueId, scope, action);
         queue.add(task);
         return task;
+    }
+
+    /** All tasks of a queue share it at one instant, which leaves the sequence to order them: first in, first out. */
+    private long tie(int queueId, long due) {
+        return Fingerprint.combine(Fingerprint.combine(seed, queueId), due);
     }
 
     private boolean runNext(long end) {
@@ -270,6 +322,7 @@ public final class Simulation {
             instantTaskCount = next.at() == now ? instantTaskCount + 1 : 0;
             now = next.at();
             running = next.scope();
+            testTaskCount += testQueues.contains(next.queue()) ? 1 : 0;
             trace.task(now, next.queue(), next.sequence());
             try {
                 action.run();

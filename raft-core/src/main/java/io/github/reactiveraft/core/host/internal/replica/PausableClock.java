@@ -45,6 +45,11 @@ final class PausableClock extends TimedScheduler {
     }
 
     @Override
+    public long logNanos() {
+        return loop.logNanos();
+    }
+
+    @Override
     public long wallMillis() {
         return loop.wallMillis();
     }

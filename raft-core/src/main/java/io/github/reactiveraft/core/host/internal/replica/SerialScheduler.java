@@ -61,6 +61,11 @@ public final class SerialScheduler extends TimedScheduler {
     }
 
     @Override
+    public long logNanos() {
+        return time.logNanos();
+    }
+
+    @Override
     public long wallMillis() {
         return time.wallMillis();
     }

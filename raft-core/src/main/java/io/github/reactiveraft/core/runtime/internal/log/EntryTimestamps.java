@@ -47,7 +47,7 @@ public final class EntryTimestamps implements StepObserver {
         this.start = new StartPoint(group.time(), last, lastTimestamp, group.loop(), timeout);
         this.group = group;
         this.logClock =
-                new LogClock(lastTimestamp, group.time().nanos(), group.time().wallMillis());
+                new LogClock(lastTimestamp, group.time().logNanos(), group.time().wallMillis());
     }
 
     public StartPoint start() {
@@ -57,7 +57,7 @@ public final class EntryTimestamps implements StepObserver {
     /** The timestamp for new entries, in milliseconds since the epoch. */
     public long now() {
         long wallMillis = group.time().wallMillis();
-        long now = logClock.now(group.time().nanos(), wallMillis);
+        long now = logClock.now(group.time().logNanos(), wallMillis);
         compare(now, wallMillis);
         return now;
     }
@@ -65,19 +65,19 @@ public final class EntryTimestamps implements StepObserver {
     /** What to tell other members of the time. A leader tells what a new entry would get. */
     public LogClock.Reading reading(boolean isLeader) {
         if (isLeader) {
-            logClock.now(group.time().nanos(), group.time().wallMillis());
+            logClock.now(group.time().logNanos(), group.time().wallMillis());
         }
-        return logClock.reading(group.time().nanos());
+        return logClock.reading(group.time().logNanos());
     }
 
     /** A member of the same cluster has just told its time. */
     public void heard(NodeId member, LogClock.Reading other) {
-        logClock.heard(member, other, group.time().nanos());
+        logClock.heard(member, other, group.time().logNanos());
     }
 
-    /** The current leader has told its time, in answer to a request at this monotonic time. */
+    /** The current leader has told its time, in answer to a request at this {@code logNanos()}. */
     public void heardLeader(LogClock.Reading leader, long askedAt) {
-        logClock.followLeader(leader, askedAt, group.time().nanos());
+        logClock.followLeader(leader, askedAt, group.time().logNanos());
     }
 
     @Override
@@ -91,7 +91,7 @@ public final class EntryTimestamps implements StepObserver {
             logClock.agree(
                     group.self(),
                     view.membership().voters().size() / 2 + 1,
-                    group.time().nanos());
+                    group.time().logNanos());
         }
         start.onStep(event, view);
         group.observer().onStep(event, effects, view);
@@ -100,7 +100,7 @@ public final class EntryTimestamps implements StepObserver {
     private void written(Event event, Persist write) {
         SnapshotAdoption adoption = write.adoption();
         if (adoption != null) {
-            logClock.advanceTo(adoption.snapshot().timestamp(), group.time().nanos());
+            logClock.advanceTo(adoption.snapshot().timestamp(), group.time().logNanos());
         }
         if (write.truncateFrom() > 0) {
             logClock.setUncertain();
@@ -122,10 +122,10 @@ public final class EntryTimestamps implements StepObserver {
                 && received.request().term() == entries.term(last)
                 && received.request().commitIndex() < last) {
             // Not committed yet: so the entry is new, and its timestamp is the present time.
-            logClock.followLeader(timestamp, group.time().nanos());
+            logClock.followLeader(timestamp, group.time().logNanos());
             compare(timestamp, group.time().wallMillis());
         } else {
-            logClock.advanceTo(timestamp, group.time().nanos());
+            logClock.advanceTo(timestamp, group.time().logNanos());
         }
     }
 
@@ -135,9 +135,9 @@ public final class EntryTimestamps implements StepObserver {
         aheadMillis = isFar ? ahead : 0;
         if (isFar && !hasWarned) {
             hasWarned = true;
-            warnedAt = group.time().nanos();
+            warnedAt = group.time().logNanos();
             LOG.warn("node={} {}", group.logName(), problem());
-        } else if (!isFar && group.time().nanos() - warnedAt > QUIET_NANOS) {
+        } else if (!isFar && group.time().logNanos() - warnedAt > QUIET_NANOS) {
             hasWarned = false;
         }
     }

@@ -64,13 +64,13 @@ public final class StartPoint {
         this.lastStoredTimestamp = lastStoredTimestamp;
         this.timers = timers;
         this.timeout = timeout;
-        this.startedAt = time.nanos();
+        this.startedAt = time.logNanos();
     }
 
     void onStep(Event event, RaftView view) {
         if (view.role() == Role.LEADER && view.term() != ledTerm) {
             ledTerm = view.term();
-            ledSince = time.nanos();
+            ledSince = time.logNanos();
         }
         if (isKnown && leaderTerm > 0) {
             return;
@@ -101,7 +101,7 @@ public final class StartPoint {
     /** What this node tells others; null unless it leads. */
     public @Nullable Tenure tenure(RaftView view) {
         return view.role() == Role.LEADER && view.term() == ledTerm
-                ? new Tenure(ledTerm, TimeUnit.NANOSECONDS.toMillis(time.nanos() - ledSince))
+                ? new Tenure(ledTerm, TimeUnit.NANOSECONDS.toMillis(time.logNanos() - ledSince))
                 : null;
     }
 
@@ -111,7 +111,7 @@ public final class StartPoint {
             return;
         }
         hasLeaderTime = true;
-        long passed = millisSinceStart(time.nanos());
+        long passed = millisSinceStart(time.logNanos());
         long longest = passed + passed / DRIFT + 1;
         if (tenure != null && tenure.millis() > longest) {
             termAtStart = tenure.term();
@@ -150,7 +150,7 @@ public final class StartPoint {
 
     /** The monotonic time; from any thread. */
     public long nanos() {
-        return time.nanos();
+        return time.logNanos();
     }
 
     /** Whether the entry is old. */

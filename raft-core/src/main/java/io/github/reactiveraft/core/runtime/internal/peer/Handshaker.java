@@ -90,7 +90,7 @@ public final class Handshaker {
         return loops.get()
                 .call(() -> Tuples.of(newsFor(peer.id()), MessageType.HANDSHAKE.message(own(peer.id()))))
                 .flatMap(told -> {
-                    long askedAt = group.time().nanos();
+                    long askedAt = group.time().logNanos();
                     return peer.sendUnchecked(told.getT2())
                             .flatMap(reply -> loops.get().call(() -> answered(peer.id(), reply, askedAt)))
                             .doOnNext(reply -> peer.told(told.getT1()));
