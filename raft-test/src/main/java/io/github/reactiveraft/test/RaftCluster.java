@@ -36,7 +36,7 @@ import reactor.core.publisher.Mono;
  * <p><b>Failures</b> name the seed and how to repeat the run. The run fails if a safety rule is broken, the state
  * machine throws, replicas differ, or a node stops unexpectedly. Then all current and future subscribers get an
  * {@link AssertionError}. A subscriber that waits longer than the {@link RaftClusterSpec#limit(Duration) limit}, by
- * default 60 s of virtual time, gets one as well, but the run can go on. All other errors are {@link RaftException}s,
+ * default 60 s of virtual time, gets one as well, but the run can go on unless the subscriber has no error handler. All other errors are {@link RaftException}s,
  * as in production.
  *
  * <p>A cluster belongs to the thread that created it: calls from other threads throw {@link IllegalStateException}.
@@ -212,10 +212,13 @@ public final class RaftCluster<C, Q, R> extends ClusterFaults implements AutoClo
      * Closes the stores of a {@link FileStateMachine} and deletes their directories; other state machines do not need
      * it. Afterwards, do not call {@link #advance}, or wait for a publisher of this cluster.
      * {@link RaftClusterExtension} calls this after every test.
+     *
+     * @throws AssertionError if a subscriber without an error handler has waited for longer than the limit
      */
     @Override
     public void close() {
         release();
+        driver.requireAllServed();
     }
 
     @Override

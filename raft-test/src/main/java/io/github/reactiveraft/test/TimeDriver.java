@@ -3,8 +3,10 @@ package io.github.reactiveraft.test;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
 import reactor.core.Exceptions;
@@ -34,10 +36,16 @@ import reactor.core.publisher.Mono;
 final class TimeDriver {
 
     private static final int MAX_VAIN_COUNT = 100;
+    private static final int MAX_CAUSE_COUNT = 20;
 
     private static final String THREAD_HINT =
             " (time does not wait for other threads: give operators such as publishOn the cluster's scheduler(),"
                     + " and use StepVerifier.withVirtualTime for delays and timeouts)";
+
+    private static final String UNSERVED =
+            "a subscriber without an error handler has waited for the whole limit, and its subscription has ended."
+                    + " On this publisher, subscribe() moves time until it ends, and a watch never does. Use a"
+                    + " StepVerifier, or subscribe in the background: to backgroundClient(..), or to node.raft()";
 
     private final ClusterRun run;
     private final Duration limit;
@@ -52,6 +60,9 @@ final class TimeDriver {
 
     private Mode mode = Mode.STANDING;
     private @Nullable Wait currentWait;
+
+    private @Nullable AssertionError lastLimitFailure;
+    private boolean hasUnserved;
 
     private int vainCount;
     /** Until then nobody waits in vain: something goes on that was to take so long. */
@@ -159,7 +170,27 @@ final class TimeDriver {
     }
 
     AssertionError limitFailure(String complaint) {
-        return run.failure(complaint + THREAD_HINT);
+        AssertionError failure = run.failure(complaint + THREAD_HINT);
+        lastLimitFailure = failure;
+        return failure;
+    }
+
+    /** A subscriber drops this error. If it says that the limit is over, the test would never learn of that. */
+    void onUnhandled(Throwable error) {
+        if (Stream.iterate(error, Objects::nonNull, Throwable::getCause)
+                .limit(MAX_CAUSE_COUNT)
+                .anyMatch(cause -> cause.equals(lastLimitFailure))) {
+            hasUnserved = true;
+            run.simulation().fail(new AssertionError(UNSERVED, error));
+        }
+    }
+
+    /** Throws a new error, because the run's own may be on its way already, and cannot suppress itself. */
+    void requireAllServed() {
+        if (hasUnserved) {
+            AssertionError failure = run.simulation().failure().orElseThrow();
+            throw new AssertionError(failure.getMessage(), failure);
+        }
     }
 
     ClusterRun run() {
