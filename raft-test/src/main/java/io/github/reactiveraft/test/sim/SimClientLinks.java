@@ -22,6 +22,8 @@ final class SimClientLinks implements ClusterBinding.Nodes {
 
     private static final int STAY_QUESTION_COUNT = 50;
     private static final Duration KEEP_ALIVE_CHECK = Duration.ofSeconds(4);
+    private static final Duration START_CHECK = Duration.ofMillis(5);
+    private static final Duration LONGEST_START = Duration.ofMillis(80);
 
     /** Starts the message of a node that refuses a request for another cluster, as a code does on the wire. */
     private static final String OTHER_CLUSTER = "Other cluster: ";
@@ -101,6 +103,14 @@ final class SimClientLinks implements ClusterBinding.Nodes {
     private boolean sendsKeepAlives(NodeId node) {
         SimTransport server = network.server(node);
         return server != null && !server.isPaused() && network.canCall(client, node);
+    }
+
+    /** Completes when the nodes of a new cluster have started, as a real client's {@code connect()} would. */
+    Mono<Void> started() {
+        return Mono.defer(() -> network.simulation().elapsed().compareTo(LONGEST_START) < 0
+                        && members.stream().anyMatch(member -> network.server(member) == null)
+                ? Mono.delay(START_CHECK, network.simulation().scheduler()).then(started())
+                : Mono.empty());
     }
 
     boolean knows(NodeId node) {

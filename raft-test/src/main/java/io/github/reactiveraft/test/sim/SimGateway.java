@@ -142,7 +142,10 @@ final class SimGateway implements ClientGateway, MemberReport.Source {
      * A node takes batches on a path of their own. So a request joins a batch that is on its way, and otherwise every
      * other request starts one. Null if it goes alone.
      */
-    private @Nullable SimBatch batchFor(@Nullable SimBatch last, long number, Function<Function<ClientGateway, Mono<SimBatch.Answer>>, Mono<SimBatch.Answer>> network) {
+    private @Nullable SimBatch batchFor(
+            @Nullable SimBatch last,
+            long number,
+            Function<Function<ClientGateway, Mono<SimBatch.Answer>>, Mono<SimBatch.Answer>> network) {
         if (last != null && last.isOpen()) {
             return last;
         }
@@ -173,7 +176,9 @@ final class SimGateway implements ClientGateway, MemberReport.Source {
                 watchesUnderWay.remove(arrived);
                 arrival.tryEmitEmpty();
             };
-            return listen("watch", gateway -> gateway.watch().doFirst(release)).doFinally(end -> release.run());
+            return links.started()
+                    .thenMany(listen("watch", gateway -> gateway.watch().doFirst(release)))
+                    .doFinally(end -> release.run());
         });
     }
 

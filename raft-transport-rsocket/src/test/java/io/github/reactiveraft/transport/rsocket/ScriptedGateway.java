@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.LongFunction;
@@ -46,6 +47,7 @@ public final class ScriptedGateway implements ClientGateway, RequestHandler {
     public volatile @Nullable ClusterIdentity identity;
     public volatile Runnable beforeDiagnosis = () -> {};
     public volatile Mono<?> diagnosisDelay = Mono.empty();
+    public final AtomicLong acknowledged = new AtomicLong();
     private final long session;
     private volatile Function<Bytes, Mono<Bytes>> read = Mono::just;
     private volatile LongFunction<Flux<Change<Bytes>>> watch = from -> Flux.never();
@@ -97,6 +99,11 @@ public final class ScriptedGateway implements ClientGateway, RequestHandler {
     public Mono<Bytes> submit(@Nullable Ticket ticket, Bytes command) {
         tickets.add(ticket);
         return submit.apply(ticket, command);
+    }
+
+    @Override
+    public long acknowledgedIndex() {
+        return acknowledged.get();
     }
 
     /** Answers with the query, from a state two indexes ahead of the token. */

@@ -215,7 +215,7 @@ class ClientFrontendTest extends FrontendFixture {
         lab.commitAll();
         lab.hear(1);
 
-        assertThat(answers).containsExactly(LeaderForwarding.done(bytes(40)), LeaderForwarding.done(1));
+        assertThat(answers).containsExactly(LeaderForwarding.done(bytes(40), 2), LeaderForwarding.done(1));
     }
 
     @Test

@@ -246,7 +246,7 @@ class CommandRetriesTest {
         frontend.forwarded(once(new Ticket(2, 1, 0), 4)).subscribe(heard::add);
         lab.commitAll();
 
-        assertThat(heard).containsExactly(LeaderForwarding.done(2L), LeaderForwarding.done(bytes(40)));
+        assertThat(heard).containsExactly(LeaderForwarding.done(2L), LeaderForwarding.done(bytes(40), 3));
         assertThat(lab.logged()).containsExactly("noop", "session", "4 of " + new Ticket(2, 1, 0));
     }
 
