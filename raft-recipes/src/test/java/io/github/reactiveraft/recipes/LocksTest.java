@@ -15,6 +15,17 @@ import reactor.core.publisher.Mono;
 class LocksTest extends RecipesFixture {
 
     @Test
+    void holderKeepsItWhileTimeIsSkipped() {
+        Lease held = await(first.recipes.lock("x").acquire());
+        List<Lease> next = inBackground(second.recipes.lock("x").acquire());
+
+        cluster.skip(TIMEOUT.multipliedBy(10));
+
+        assertThat(held.isHeld()).isTrue();
+        assertThat(next).isEmpty();
+    }
+
+    @Test
     void waitersGetItInTheirOrderWithGrowingTokens() {
         Lease held = await(first.recipes.lock("x").acquire());
         List<Lease> next = inBackground(third.recipes.lock("x").acquire());

@@ -104,6 +104,9 @@ final class DrivenSubscription<T> implements CoreSubscriber<T>, Subscription {
         if (!isOver) {
             cancel();
             subscriber.onError(reason);
+            if (UnhandledErrors.hasEndedBaseSubscriber(subscriber)) {
+                driver.onUnhandled(reason);
+            }
         }
     }
 

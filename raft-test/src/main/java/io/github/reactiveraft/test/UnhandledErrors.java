@@ -12,8 +12,8 @@ import reactor.util.context.Context;
 
 /**
  * Reports the error of a subscriber that has no handler for it, as after {@code subscribe(list::add)}. Reactor only
- * logs such an error. This is no {@code doOnError}, because an operator would bring the application's hooks into a chain
- * that is already complete.
+ * logs such an error. This is no {@code doOnError}, because an operator would bring the application's hooks into a
+ * chain that is already complete.
  */
 final class UnhandledErrors implements CoreSubscriber<Object>, Scannable {
 
@@ -25,12 +25,9 @@ final class UnhandledErrors implements CoreSubscriber<Object>, Scannable {
         this.listener = listener;
     }
 
-    /** Whether this subscriber is known to drop errors. */
+    /** Whether this is the subscriber of {@code subscribe()} or {@code subscribe(consumer)}. */
     static boolean areDroppedBy(Object subscriber) {
         try {
-            if (subscriber instanceof BaseSubscriber) {
-                return !overridesErrorHook(subscriber.getClass());
-            }
             if (!subscriber.getClass().getName().startsWith("reactor.core.publisher.Lambda")) {
                 return false;
             }
@@ -41,9 +38,22 @@ final class UnhandledErrors implements CoreSubscriber<Object>, Scannable {
         }
     }
 
+    /**
+     * Whether a chain has ended in a BaseSubscriber without an error hook. Reactor's hook for the last operator does
+     * not see these, so they cannot be wrapped.
+     */
+    static boolean hasEndedBaseSubscriber(CoreSubscriber<?> first) {
+        Object last = first;
+        for (Object next = first; next != null; next = Scannable.from(last).scanUnsafe(Attr.ACTUAL)) {
+            last = next;
+        }
+        return last instanceof BaseSubscriber<?> base && base.isDisposed() && !overridesErrorHook(base.getClass());
+    }
+
     private static boolean overridesErrorHook(Class<?> type) {
         return type != BaseSubscriber.class
-                && (Stream.of(type.getDeclaredMethods()).anyMatch(method -> method.getName().equals("hookOnError"))
+                && (Stream.of(type.getDeclaredMethods())
+                                .anyMatch(method -> method.getName().equals("hookOnError"))
                         || overridesErrorHook(type.getSuperclass()));
     }
 

@@ -27,6 +27,9 @@ class ContextPropagationTest {
     class WithPlainStepVerifier extends PlainStepVerifierTest {}
 
     @Nested
+    class WithUnservedSubscription extends UnservedSubscriptionTest {}
+
+    @Nested
     class WithTimeDriver extends TimeDriverTest {}
 
     @Nested

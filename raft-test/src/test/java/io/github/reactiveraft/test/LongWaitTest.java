@@ -21,7 +21,7 @@ import reactor.core.publisher.Mono;
 import reactor.test.StepVerifier;
 import reactor.test.scheduler.VirtualTimeScheduler;
 
-/** A wait is simulated whole, or the test fails with the remedy. */
+/** A wait passes whole, or the test fails with the remedy. */
 @Tag("slow")
 class LongWaitTest {
 
@@ -87,15 +87,21 @@ class LongWaitTest {
     }
 
     @Test
-    void waitOfAYearFailsIfTheClusterIsUsedAfterIt() {
+    void rowExpiresDuringADelayOfAYear() {
         Duration year = Duration.ofDays(365);
-        StepVerifier late = StepVerifier.withVirtualTime(
+        StepVerifier.withVirtualTime(
                         () -> driving.submit(new Hold()).delayElement(year).then(driving.read(new IsHeld())))
                 .thenAwait(year.plusDays(1))
-                .expectNextCount(1)
-                .expectComplete();
+                .expectNext(false)
+                .verifyComplete();
+    }
 
-        assertThatThrownBy(late::verify).hasMessageContaining("does not simulate");
+    @Test
+    void monthWithoutIdleTimeFailsWithTheRemedy() {
+        Flux.interval(Duration.ofMillis(10), cluster.scheduler()).subscribe();
+
+        assertThatThrownBy(() -> cluster.advance(Duration.ofDays(30))).hasMessageContaining("call skip(..)");
+        assertThat(cluster.elapsed()).isLessThan(Duration.ofHours(1));
     }
 
     @Test

@@ -104,7 +104,7 @@ class PlainStepVerifierTest {
                 .expectNext(1L)
                 .verifyComplete();
 
-        assertThat(cluster.elapsed()).isLessThan(Duration.ofHours(1));
+        assertThat(cluster.run.simulation().taskCount()).isLessThan(30_000);
     }
 
     @ParameterizedTest
