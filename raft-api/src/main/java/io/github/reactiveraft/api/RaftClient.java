@@ -97,8 +97,8 @@ public interface RaftClient<C, Q, R> {
      * Watches the changes that the state machine {@link ApplyContext#emit emits} from now on. These are the changes
      * that a replica applies after the subscription, except those that were committed before its node started. If a
      * node that has just started cannot tell whether a change is that old, it delivers the change. The watch begins
-     * after all commands that were acknowledged to this client, even if the replica has not applied them yet; that needs
-     * members that are newer than 0.5. See {@link #watch(long)}.
+     * after all commands that were acknowledged to this client, even if the replica has not applied them yet; that
+     * needs members that are newer than 0.5. See {@link #watch(long)}.
      */
     Flux<Change<R>> watch();
 

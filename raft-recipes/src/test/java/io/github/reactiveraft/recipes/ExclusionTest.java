@@ -49,7 +49,8 @@ class ExclusionTest {
     void holdersNeverOverlap(RaftClusters clusters) {
         LogAudit audit = new LogAudit(TIMEOUT);
         RaftCluster<RecipeMessage, RecipeMessage, RecipeMessage> cluster = clusters.simulated(
-                () -> new AuditedMachine(new RecipeMachine(), audit::add), spec -> spec.wrongClocks().snapshots(new SnapshotPolicy(100, Long.MAX_VALUE, 10)));
+                () -> new AuditedMachine(new RecipeMachine(), audit::add),
+                spec -> spec.wrongClocks().snapshots(new SnapshotPolicy(100, Long.MAX_VALUE, 10)));
         RandomGenerator random = new SplittableRandom(cluster.seed());
         cluster.network(cluster.seed() % 3 == 0 ? NetworkModel.unreliable() : NetworkModel.reliable());
         cluster.nodes().forEach(node -> cluster.clockRate(node, random.nextDouble(0.9, 1.1)));

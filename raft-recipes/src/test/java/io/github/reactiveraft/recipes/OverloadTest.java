@@ -48,7 +48,8 @@ class OverloadTest {
 
     /** The cluster takes a command of each client in 1.2 s, and in three times that during its first 10 s. */
     private void startAtOnce(RaftClusters clusters, int count) {
-        cluster = clusters.simulated(RecipeMachine::new, spec -> spec.wrongClocks().nodes(1));
+        cluster = clusters.simulated(
+                RecipeMachine::new, spec -> spec.wrongClocks().nodes(1));
         Duration warm = Duration.ofMillis(1_200).dividedBy(count);
         RaftClient<RecipeMessage, RecipeMessage, RecipeMessage> client =
                 slow(() -> cluster.elapsed().compareTo(TIMEOUT) < 0 ? warm.multipliedBy(3) : warm);
@@ -68,7 +69,8 @@ class OverloadTest {
 
     @Test
     void theBacklogOfAnApplicationDoesNotCostItsOwnLock(RaftClusters clusters) {
-        cluster = clusters.simulated(RecipeMachine::new, spec -> spec.wrongClocks().nodes(1));
+        cluster = clusters.simulated(
+                RecipeMachine::new, spec -> spec.wrongClocks().nodes(1));
         Recipes recipes = Recipes.over(slow(() -> Duration.ofMillis(2)), TIMEOUT, cluster.scheduler());
         Flux<Long> backlog =
                 Flux.range(0, 6_000).flatMapSequential(n -> recipes.counter("c").add(1), Integer.MAX_VALUE);

@@ -39,7 +39,13 @@ public final class ClusterNode<C, Q, R> {
     private final TimeDriver driver;
     private final ToLongFunction<ClusterNode<C, Q, R>> appliedByLeader;
 
-    ClusterNode(SimCluster<C, Q, R> cluster, int index, MachineFaults machine, ClusterRun run, TimeDriver driver, ToLongFunction<ClusterNode<C, Q, R>> appliedByLeader) {
+    ClusterNode(
+            SimCluster<C, Q, R> cluster,
+            int index,
+            MachineFaults machine,
+            ClusterRun run,
+            TimeDriver driver,
+            ToLongFunction<ClusterNode<C, Q, R>> appliedByLeader) {
         this.cluster = cluster;
         this.index = index;
         this.machine = machine;
@@ -103,8 +109,9 @@ public final class ClusterNode<C, Q, R> {
     /**
      * Emits the changes that this node applies after the subscription. If the node is still starting, the watch begins
      * when it has started. A follower that is connected to its leader leaves out what the leader has applied, so the
-     * watch begins after the commands of the test's set-up. The Flux never completes, so request or {@code take} as many changes as you expect. It ends
-     * with {@link RaftException.Unavailable} when the node crashes, or at once if the node is down.
+     * watch begins after the commands of the test's set-up. The Flux never completes, so request or {@code take} as
+     * many changes as you expect. It ends with {@link RaftException.Unavailable} when the node crashes, or at once if
+     * the node is down.
      */
     public Flux<Change<R>> watch() {
         return driver.flux(Flux.defer(() -> {

@@ -82,7 +82,9 @@ final class ClusterRun {
         catchUp();
         TimeSkip skip = newSkip();
         Duration start = elapsed();
-        for (Duration left = duration; !left.isZero(); left = duration.minus(elapsed().minus(start))) {
+        for (Duration left = duration;
+                !left.isZero();
+                left = duration.minus(elapsed().minus(start))) {
             Duration idle = skip.ahead(left);
             if (idle.isZero()) {
                 simulate(Collections.min(List.of(left, POLL)));

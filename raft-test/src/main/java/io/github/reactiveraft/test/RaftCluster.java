@@ -18,8 +18,8 @@ import reactor.core.publisher.Mono;
 /**
  * A simulated cluster that runs your state machine in virtual time, on the test's thread. Its nodes are the production
  * code. Network, disks, clocks and threads are simulated, and one seed determines every random choice, so a run can be
- * repeated exactly. The safety rules of Raft are checked after every step. The clocks are exact and no
- * message is lost, unless the test asks for such faults.
+ * repeated exactly. The safety rules of Raft are checked after every step. The clocks are exact and no message is lost,
+ * unless the test asks for such faults.
  *
  * <pre>{@code
  * RaftCluster<Long, String, Long> cluster = RaftCluster.simulated(Tally::new);
@@ -36,8 +36,8 @@ import reactor.core.publisher.Mono;
  * <p><b>Failures</b> name the seed and how to repeat the run. The run fails if a safety rule is broken, the state
  * machine throws, replicas differ, or a node stops unexpectedly. Then all current and future subscribers get an
  * {@link AssertionError}. A subscriber that waits longer than the {@link RaftClusterSpec#limit(Duration) limit}, by
- * default 60 s of virtual time, gets one as well, but the run can go on unless the subscriber has no error handler. All other errors are {@link RaftException}s,
- * as in production.
+ * default 60 s of virtual time, gets one as well, but the run can go on unless the subscriber has no error handler. All
+ * other errors are {@link RaftException}s, as in production.
  *
  * <p>A cluster belongs to the thread that created it: calls from other threads throw {@link IllegalStateException}.
  * Clusters on different threads are independent.
@@ -58,7 +58,8 @@ public final class RaftCluster<C, Q, R> extends ClusterFaults implements AutoClo
         super(cluster, spec);
         this.cluster = cluster;
         this.nodes = IntStream.range(0, cluster.size())
-                .mapToObj(index -> new ClusterNode<>(cluster, index, machines.get(index), run, driver, this::appliedByLeader))
+                .mapToObj(index ->
+                        new ClusterNode<>(cluster, index, machines.get(index), run, driver, this::appliedByLeader))
                 .toList();
         this.leadership = new LeaderFinder<>(nodes, cluster.checks()::membership, cluster.network());
         cluster.onNodeFailure((node, isStart, cause) -> onFailure(node, cause));

@@ -151,7 +151,8 @@ public abstract class SimulatedCluster {
     }
 
     /**
-     * Lets virtual time pass. Up to an hour is simulated with every heartbeat; a longer time passes as in {@link #skip}.
+     * Lets virtual time pass. Up to an hour is simulated with every heartbeat; a longer time passes as in
+     * {@link #skip}.
      *
      * @throws AssertionError if the run has failed
      * @throws IllegalStateException if called from inside the simulation; use a delay on {@link #scheduler()} there
@@ -161,16 +162,16 @@ public abstract class SimulatedCluster {
     }
 
     /**
-     * Lets virtual time pass, but does not simulate the time in which the cluster is idle. Each {@link
-     * io.github.reactiveraft.api.StateMachine#nextWakeup wake-up}, such as a timer or an expiry of a service, and each
-     * task on {@link #scheduler()} runs in order, at the time at which it is due. So the real time that a skip takes
-     * depends on their number, and not on its length.
+     * Lets virtual time pass, but does not simulate the time in which the cluster is idle. Each
+     * {@link io.github.reactiveraft.api.StateMachine#nextWakeup wake-up}, such as a timer or an expiry of a service,
+     * and each task on {@link #scheduler()} runs in order, at the time at which it is due. So the real time that a skip
+     * takes depends on their number, and not on its length.
      *
-     * <p>Skipped time counts for the log time, the wall clocks, {@link #scheduler()} and {@link #elapsed()}. It does not
-     * count for the timeouts of nodes and clients, so it causes no election. Faults stay as they are.
+     * <p>Skipped time counts for the log time, the wall clocks, {@link #scheduler()} and {@link #elapsed()}. It does
+     * not count for the timeouts of nodes and clients, so it causes no election. Faults stay as they are.
      *
-     * @throws AssertionError if the run has failed; or if more than a day is left, and something runs so often that this
-     *     would take minutes of real time, as the renewals of a recipe's session do
+     * @throws AssertionError if the run has failed; or if more than a day is left, and something runs so often that
+     *     this would take minutes of real time, as the renewals of a recipe's session do
      * @throws IllegalArgumentException if the duration is negative
      * @throws IllegalStateException if called from inside the simulation
      */

@@ -209,7 +209,8 @@ final class Wait {
     private Duration idle(List<TimeDriver> clusters, Map<TimeDriver, TimeSkip> skips, Duration left) {
         Duration idle = (reactorTimers == null ? left : reactorTimers.untilNext(left)).minus(TURN);
         for (TimeDriver cluster : clusters) {
-            TimeSkip skip = skips.computeIfAbsent(cluster, absent -> absent.run().newSkip());
+            TimeSkip skip =
+                    skips.computeIfAbsent(cluster, absent -> absent.run().newSkip());
             idle = Collections.min(List.of(idle, skip.ahead(left)));
         }
         return idle.isNegative() ? Duration.ZERO : idle;

@@ -56,7 +56,9 @@ class BatchChaosTest {
                         .withEntryBytes(500)
                         .withPending(24, 10_000);
         RaftCluster<Long, String, Long> cluster = clusters.simulated(
-                Recording::new, spec -> spec.wrongClocks().snapshots(new SnapshotPolicy(200, Long.MAX_VALUE, 5))
+                Recording::new,
+                spec -> spec.wrongClocks()
+                        .snapshots(new SnapshotPolicy(200, Long.MAX_VALUE, 5))
                         .settings(settings -> settings.limits(limits)));
         cluster.network(NetworkModel.unreliable());
         Flux<Long> bursts = Flux.range(1, 3)

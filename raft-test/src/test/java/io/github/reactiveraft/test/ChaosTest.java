@@ -50,7 +50,8 @@ class ChaosTest {
 
     @Test
     void takesItsTimeAndStrikesInEveryWay(RaftClusters clusters) {
-        RaftCluster<Long, String, Long> cluster = clusters.simulated(Sum::new, spec -> spec.wrongClocks().nodes(5));
+        RaftCluster<Long, String, Long> cluster =
+                clusters.simulated(Sum::new, spec -> spec.wrongClocks().nodes(5));
         SortedSet<String> seen = new TreeSet<>();
         Flux<Long> looks = Flux.interval(Duration.ofMillis(50), cluster.scheduler())
                 .doOnNext(tick -> seen.addAll(states(cluster)));
@@ -101,7 +102,8 @@ class ChaosTest {
 
     @Test
     void limitCountsFromTheEndOfTheChaos(RaftClusters clusters) {
-        RaftCluster<Long, String, Long> cluster = clusters.simulated(Sum::new, spec -> spec.wrongClocks().limit(TEN_SECONDS));
+        RaftCluster<Long, String, Long> cluster =
+                clusters.simulated(Sum::new, spec -> spec.wrongClocks().limit(TEN_SECONDS));
         Mono<Void> later =
                 Mono.delay(Duration.ofSeconds(5), cluster.scheduler()).then(cluster.chaos(MINUTE));
 
@@ -127,7 +129,8 @@ class ChaosTest {
 
     @Test
     void loneNodeSurvivesItToo(RaftClusters clusters) {
-        RaftCluster<Long, String, Long> cluster = clusters.simulated(Sum::new, spec -> spec.wrongClocks().nodes(1));
+        RaftCluster<Long, String, Long> cluster =
+                clusters.simulated(Sum::new, spec -> spec.wrongClocks().nodes(1));
 
         StepVerifier.create(cluster.chaos(MINUTE).then(cluster.submit(1L)))
                 .expectNext(1L)
@@ -140,7 +143,8 @@ class ChaosTest {
     }
 
     private static long hash(long seed) {
-        RaftCluster<Long, String, Long> cluster = RaftCluster.simulated(Sum::new, spec -> spec.wrongClocks().seed(seed));
+        RaftCluster<Long, String, Long> cluster =
+                RaftCluster.simulated(Sum::new, spec -> spec.wrongClocks().seed(seed));
         StepVerifier.create(cluster.chaos(TEN_SECONDS).then(cluster.chaos(TEN_SECONDS)))
                 .verifyComplete();
         return cluster.traceHash();

@@ -41,7 +41,8 @@ class HostOutageTest {
             return new Sum();
         };
         HostCluster hosts = HostCluster.simulated(
-                Map.of("sum", machines), spec -> spec.wrongClocks().seed(seed).nodes(initial).newcomers(newcomers));
+                Map.of("sum", machines),
+                spec -> spec.wrongClocks().seed(seed).nodes(initial).newcomers(newcomers));
         hosts.simulator().listen((host, group, cause) -> assertThat(group).isNotNull());
         return hosts;
     }

@@ -39,7 +39,9 @@ class HostRestartTest {
     private static final int SNAPSHOT_ENTRIES = 50;
 
     private final HostCluster hosts = HostCluster.simulated(
-            Map.of("sum", group -> new Sum()), spec -> spec.wrongClocks().seed(1)
+            Map.of("sum", group -> new Sum()),
+            spec -> spec.wrongClocks()
+                    .seed(1)
                     .snapshots(new SnapshotPolicy(SNAPSHOT_ENTRIES, 1 << 20, 0))
                     .settings(settings -> settings.limits(RaftLimits.defaults().withBatch(4, 1 << 20))));
     private final HostAdmin admin = hosts.backgroundClient().admin();

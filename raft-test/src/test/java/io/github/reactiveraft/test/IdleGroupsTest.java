@@ -33,7 +33,9 @@ class IdleGroupsTest {
 
     private static HostCluster cluster(int hostCount) {
         return HostCluster.simulated(
-                Map.of("sum", group -> new Sum()), spec -> spec.wrongClocks().seed(1)
+                Map.of("sum", group -> new Sum()),
+                spec -> spec.wrongClocks()
+                        .seed(1)
                         .nodes(hostCount)
                         .network(NetworkModel.reliable().withCarriage(Carriage.CONNECTIONS)));
     }

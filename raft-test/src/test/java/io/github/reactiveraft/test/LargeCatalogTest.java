@@ -49,7 +49,12 @@ class LargeCatalogTest {
     private static final NodeId H3 = NodeId.of("h3");
 
     private final HostCluster hosts = HostCluster.simulated(
-            Map.of("sum", group -> new Sum()), spec -> spec.wrongClocks().seed(1).nodes(5).disks(4096).snapshots(new SnapshotPolicy(SNAPSHOT_ENTRIES, 1 << 20, 0)));
+            Map.of("sum", group -> new Sum()),
+            spec -> spec.wrongClocks()
+                    .seed(1)
+                    .nodes(5)
+                    .disks(4096)
+                    .snapshots(new SnapshotPolicy(SNAPSHOT_ENTRIES, 1 << 20, 0)));
     private final HostAdmin admin = hosts.backgroundClient().admin();
     private final Sinks.Empty<Void> mayRestore = Sinks.empty();
 

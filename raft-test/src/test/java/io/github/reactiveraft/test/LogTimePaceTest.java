@@ -49,7 +49,8 @@ class LogTimePaceTest {
     @ValueSource(longs = {1, 2, 3, 4})
     @DisplayName("a minute of the log is a minute, whoever leads")
     void goesOnAtItsPaceWithTheNextLeader(long seed) {
-        RaftCluster<Long, String, Long> cluster = RaftCluster.simulated(Timed::new, spec -> spec.wrongClocks().seed(seed));
+        RaftCluster<Long, String, Long> cluster =
+                RaftCluster.simulated(Timed::new, spec -> spec.wrongClocks().seed(seed));
         StepVerifier.create(cluster.awaitConverged()).verifyComplete();
         expectPace(cluster);
 
@@ -67,7 +68,8 @@ class LogTimePaceTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4})
     void goesOnAtItsPaceWithALeaderThatCaughtUpWhileNobodyWrote(long seed) {
-        RaftCluster<Long, String, Long> cluster = RaftCluster.simulated(Timed::new, spec -> spec.wrongClocks().seed(seed));
+        RaftCluster<Long, String, Long> cluster =
+                RaftCluster.simulated(Timed::new, spec -> spec.wrongClocks().seed(seed));
         StepVerifier.create(cluster.awaitConverged()).verifyComplete();
         ClusterNode<Long, String, Long> away = cluster.followers().get(0);
         cluster.crash(away);
@@ -84,7 +86,8 @@ class LogTimePaceTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4})
     void goesOnAtItsPaceThroughARollingRestartWhileNobodyWrites(long seed) {
-        RaftCluster<Long, String, Long> cluster = RaftCluster.simulated(Timed::new, spec -> spec.wrongClocks().seed(seed));
+        RaftCluster<Long, String, Long> cluster =
+                RaftCluster.simulated(Timed::new, spec -> spec.wrongClocks().seed(seed));
         StepVerifier.create(cluster.awaitConverged()).verifyComplete();
         expectPace(cluster);
 
@@ -102,7 +105,8 @@ class LogTimePaceTest {
     @ParameterizedTest
     @CsvSource({"1, true", "2, true", "3, true", "4, false", "5, false", "6, false"})
     void goesOnAtItsPaceWithALeaderThatWasAwayForLong(long seed, boolean isRestarted) {
-        RaftCluster<Long, String, Long> cluster = RaftCluster.simulated(Timed::new, spec -> spec.wrongClocks().seed(seed));
+        RaftCluster<Long, String, Long> cluster =
+                RaftCluster.simulated(Timed::new, spec -> spec.wrongClocks().seed(seed));
         StepVerifier.create(cluster.awaitConverged()).verifyComplete();
         StepVerifier.create(cluster.submit(1L).then()).verifyComplete();
         handOver(cluster, cluster.followers().get(0));

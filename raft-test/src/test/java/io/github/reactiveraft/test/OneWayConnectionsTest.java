@@ -87,7 +87,8 @@ class OneWayConnectionsTest {
 
     @Seeds(6)
     void leaderResignsIfItsSuccessorCannotFetchTheSnapshot(RaftClusters clusters) {
-        var cluster = clusters.simulated(Sum::new, spec -> spec.wrongClocks().snapshots(new SnapshotPolicy(10, Long.MAX_VALUE, 1)));
+        var cluster = clusters.simulated(
+                Sum::new, spec -> spec.wrongClocks().snapshots(new SnapshotPolicy(10, Long.MAX_VALUE, 1)));
         StepVerifier.create(cluster.awaitConverged()).verifyComplete();
         var former = cluster.leader();
         var behind = cluster.followers().get(0);
@@ -108,7 +109,8 @@ class OneWayConnectionsTest {
 
     @Seeds(2)
     void watchLeavesAFollowerThatCannotFetchTheSnapshot(RaftClusters clusters) {
-        var cluster = clusters.simulated(Sum::new, spec -> spec.wrongClocks().snapshots(new SnapshotPolicy(10, Long.MAX_VALUE, 1)));
+        var cluster = clusters.simulated(
+                Sum::new, spec -> spec.wrongClocks().snapshots(new SnapshotPolicy(10, Long.MAX_VALUE, 1)));
         StepVerifier.create(cluster.awaitConverged()).verifyComplete();
         var behind = cluster.followers().get(0);
         cluster.crash(behind);
@@ -183,7 +185,8 @@ class OneWayConnectionsTest {
     }
 
     private static RaftCluster<Long, String, Long> serving(RaftClusters clusters, int count) {
-        RaftCluster<Long, String, Long> cluster = clusters.simulated(Sum::new, spec -> spec.wrongClocks().nodes(count));
+        RaftCluster<Long, String, Long> cluster =
+                clusters.simulated(Sum::new, spec -> spec.wrongClocks().nodes(count));
         StepVerifier.create(cluster.submit(1L).then(cluster.awaitConverged())).verifyComplete();
         return cluster;
     }

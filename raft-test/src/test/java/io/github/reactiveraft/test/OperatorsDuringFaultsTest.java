@@ -26,14 +26,16 @@ class OperatorsDuringFaultsTest {
 
     private final List<Throwable> told = new ArrayList<>();
 
-    private final RaftCluster<Long, String, Long> cluster = RaftCluster.simulated(() -> new Sum() {
-        @Override
-        public void validate(Long delta) {
-            if (delta == ORDER && !isShopOpen) {
-                throw new IllegalStateException("the shop is closed");
-            }
-        }
-    }, RaftClusterSpec::wrongClocks);
+    private final RaftCluster<Long, String, Long> cluster = RaftCluster.simulated(
+            () -> new Sum() {
+                @Override
+                public void validate(Long delta) {
+                    if (delta == ORDER && !isShopOpen) {
+                        throw new IllegalStateException("the shop is closed");
+                    }
+                }
+            },
+            RaftClusterSpec::wrongClocks);
 
     @BeforeEach
     void start() {

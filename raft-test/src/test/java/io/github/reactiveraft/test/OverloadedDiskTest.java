@@ -24,7 +24,9 @@ class OverloadedDiskTest {
     private static final double FILE_WORK_SECONDS = 0.105;
 
     private final RaftCluster<Long, String, Long> cluster = RaftCluster.simulated(
-            Sum::new, spec -> spec.wrongClocks().seed(5)
+            Sum::new,
+            spec -> spec.wrongClocks()
+                    .seed(5)
                     .limit(Duration.ofMinutes(10))
                     .settings(settings -> settings.limits(
                             RaftLimits.defaults().withEntryBytes(1_000).withPending(PENDING, 1_000_000))));

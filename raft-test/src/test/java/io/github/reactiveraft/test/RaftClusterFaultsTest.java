@@ -31,7 +31,7 @@ class RaftClusterFaultsTest {
     /** With a leader and everybody up to date. */
     private static RaftCluster<Long, String, Long> ready(long seed, Consumer<RaftClusterSpec> changes) {
         RaftCluster<Long, String, Long> cluster = RaftCluster.simulated(Sum::new, spec -> {
-spec.wrongClocks();
+            spec.wrongClocks();
             spec.seed(seed);
             changes.accept(spec);
         });

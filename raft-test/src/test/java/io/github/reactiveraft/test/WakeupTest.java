@@ -28,7 +28,8 @@ class WakeupTest {
 
     @Seeds(3)
     void comesOnTimeThoughNobodyWritesAndThenNoMore(RaftClusters clusters) {
-        RaftCluster<Long, String, Long> cluster = clusters.simulated(() -> new Alarm(TICK), RaftClusterSpec::wrongClocks);
+        RaftCluster<Long, String, Long> cluster =
+                clusters.simulated(() -> new Alarm(TICK), RaftClusterSpec::wrongClocks);
         cluster.submit(5_000L).block();
 
         StepVerifier.create(cluster.leader().watch().map(Change::value).next())
@@ -41,7 +42,8 @@ class WakeupTest {
 
     @Test
     void aNewLeaderSubmitsItAtOnceAndOnTime(RaftClusters clusters) {
-        RaftCluster<Long, String, Long> cluster = clusters.simulated(() -> new Alarm(TICK), RaftClusterSpec::wrongClocks);
+        RaftCluster<Long, String, Long> cluster =
+                clusters.simulated(() -> new Alarm(TICK), RaftClusterSpec::wrongClocks);
         cluster.submit(6_000L).block();
 
         cluster.crash(cluster.leader());
@@ -54,7 +56,8 @@ class WakeupTest {
 
     @Test
     void onlyTheLatestCounts(RaftClusters clusters) {
-        RaftCluster<Long, String, Long> cluster = clusters.simulated(() -> new Alarm(TICK), RaftClusterSpec::wrongClocks);
+        RaftCluster<Long, String, Long> cluster =
+                clusters.simulated(() -> new Alarm(TICK), RaftClusterSpec::wrongClocks);
 
         cluster.submit(1_000L).then(cluster.submit(ONE_MINUTE)).block();
         cluster.advance(Duration.ofSeconds(3));

@@ -60,9 +60,9 @@ public final class ClusterPin {
     }
 
     /**
-     * A member has sent this {@link io.github.reactiveraft.api.spi.ClientGateway#acknowledgedIndex index} with the result
-     * of a command. Call it before the result is passed on. It is ignored for a cluster without an id, which another one
-     * with a shorter log may replace unnoticed.
+     * A member has sent this {@link io.github.reactiveraft.api.spi.ClientGateway#acknowledgedIndex index} with the
+     * result of a command. Call it before the result is passed on. It is ignored for a cluster without an id, which
+     * another one with a shorter log may replace unnoticed.
      */
     public void acknowledged(long index) {
         if (id != null) {

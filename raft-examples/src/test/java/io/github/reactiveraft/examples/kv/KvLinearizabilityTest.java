@@ -48,7 +48,8 @@ class KvLinearizabilityTest {
     }
 
     private static RaftCluster<KvCommand, KvQuery, KvOutput> cluster(RaftClusters clusters) {
-        return clusters.simulated(KvStateMachine::new, spec -> spec.wrongClocks().snapshots(OFTEN));
+        return clusters.simulated(
+                KvStateMachine::new, spec -> spec.wrongClocks().snapshots(OFTEN));
     }
 
     private static List<Operation<Optional<KvCommand>, KvOutput>> operate(

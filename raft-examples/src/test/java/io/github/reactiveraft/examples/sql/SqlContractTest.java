@@ -46,7 +46,8 @@ class SqlContractTest implements StateMachineContract<List<Sql>, Sql, SqlResult>
 
     @Test
     void membersAgreeAfterTheLeaderHasCrashed() {
-        try (RaftCluster<List<Sql>, Sql, SqlResult> cluster = RaftCluster.simulated(SqlStateMachine::new, RaftClusterSpec::wrongClocks)) {
+        try (RaftCluster<List<Sql>, Sql, SqlResult> cluster =
+                RaftCluster.simulated(SqlStateMachine::new, RaftClusterSpec::wrongClocks)) {
             ClusterNode<List<Sql>, Sql, SqlResult> leader =
                     cluster.awaitLeader().blockOptional().orElseThrow();
             StepVerifier.create(

@@ -190,7 +190,8 @@ public final class ClusterSpec {
     }
 
     Simulation simulation() {
-        Simulation simulation = reproduction.isEmpty() ? Simulation.ofSeed(seed) : Simulation.ofSeed(seed, reproduction);
+        Simulation simulation =
+                reproduction.isEmpty() ? Simulation.ofSeed(seed) : Simulation.ofSeed(seed, reproduction);
         if (hasExactClocks) {
             simulation.useExactClocks();
         }

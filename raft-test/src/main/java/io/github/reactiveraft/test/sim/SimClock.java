@@ -39,7 +39,9 @@ final class SimClock implements NodeTime {
 
     @Override
     public long wallMillis() {
-        return WALL_CLOCK_ORIGIN + wallError + TimeUnit.NANOSECONDS.toMillis(simulation.nanos() + simulation.skippedNanos());
+        return WALL_CLOCK_ORIGIN
+                + wallError
+                + TimeUnit.NANOSECONDS.toMillis(simulation.nanos() + simulation.skippedNanos());
     }
 
     /** Runs so many times as fast as the world from now on; delays under way keep their length. */

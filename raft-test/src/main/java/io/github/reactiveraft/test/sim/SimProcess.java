@@ -15,8 +15,8 @@ import reactor.core.scheduler.Scheduler;
  * none of its tasks run.
  *
  * <p>The clocks are deliberately inaccurate, in the ways that Raft must tolerate. The monotonic clock starts at any
- * value and may run too fast or too slow. The wall clock may jump, and is wrong by up to an hour unless the
- * cluster has {@link ClusterSpec#exactClocks exact clocks}.
+ * value and may run too fast or too slow. The wall clock may jump, and is wrong by up to an hour unless the cluster has
+ * {@link ClusterSpec#exactClocks exact clocks}.
  */
 public final class SimProcess {
 

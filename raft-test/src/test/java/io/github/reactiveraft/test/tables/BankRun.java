@@ -73,7 +73,9 @@ final class BankRun {
         fillers = clusters.seed() % 3 == 0 ? Bank.FILLERS : List.of();
         int watchBytes = List.of(1 << 10, 8 << 10, 1 << 20).get(random.nextInt(3));
         cluster = clusters.simulated(
-                Bank.FIRST::machine, spec -> spec.wrongClocks().snapshots(new SnapshotPolicy(40, Long.MAX_VALUE, 5))
+                Bank.FIRST::machine,
+                spec -> spec.wrongClocks()
+                        .snapshots(new SnapshotPolicy(40, Long.MAX_VALUE, 5))
                         .settings(settings ->
                                 settings.limits(RaftLimits.defaults().withWatchBytes(watchBytes))));
     }

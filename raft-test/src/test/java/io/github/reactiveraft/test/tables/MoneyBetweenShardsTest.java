@@ -47,7 +47,8 @@ class MoneyBetweenShardsTest {
 
     private HostCluster start(RaftClusters clusters, int hostCount) {
         HostCluster hosts = clusters.hosts(
-                Map.of("bank", service::machineFor), spec -> spec.wrongClocks().nodes(hostCount).snapshots(new SnapshotPolicy(300, 1 << 20, 10)));
+                Map.of("bank", service::machineFor),
+                spec -> spec.wrongClocks().nodes(hostCount).snapshots(new SnapshotPolicy(300, 1 << 20, 10)));
         hosts.createGroup(service.groupSpec()).then(hosts.awaitBalance()).block();
         return hosts;
     }
@@ -204,7 +205,8 @@ class MoneyBetweenShardsTest {
     @Seeds(1)
     void consumerGetsNoRefusalThatIsNotFinal(RaftClusters clusters) {
         ServiceClient client = ServiceClient.of(
-                clusters.simulated(bank.builder().quota(2_000).build()::machine, RaftClusterSpec::wrongClocks).client("c1"));
+                clusters.simulated(bank.builder().quota(2_000).build()::machine, RaftClusterSpec::wrongClocks)
+                        .client("c1"));
         // The number of this event is 7, and the application has appended digits.
         String id = "courier-1234567890123456701-5-7";
 
@@ -242,11 +244,13 @@ class MoneyBetweenShardsTest {
 
     @Seeds(1)
     void stateDoesNotGrowBeyondWhatTheHeapOfItsHostAllows(RaftClusters clusters) {
-        ServiceClient client = ServiceClient.of(clusters.simulated(() -> {
-                    StateMachine<ServiceMessage, ServiceMessage, ServiceMessage> machine = service.machine();
-                    machine.leaderExecution().orElseThrow().limitHeap(200);
-                    return machine;
-                }, RaftClusterSpec::wrongClocks)
+        ServiceClient client = ServiceClient.of(clusters.simulated(
+                        () -> {
+                            StateMachine<ServiceMessage, ServiceMessage, ServiceMessage> machine = service.machine();
+                            machine.leaderExecution().orElseThrow().limitHeap(200);
+                            return machine;
+                        },
+                        RaftClusterSpec::wrongClocks)
                 .client("c1"));
 
         StepVerifier.create(client.submit(new ShardedBank.Deposit("a", 1)))

@@ -32,7 +32,9 @@ final class ShardClusters implements HostClient {
         for (String name : service.groupSpec().groupNames()) {
             GroupId group = GroupId.of(name, 1);
             shards.add(clusters.simulated(
-                    () -> service.machineFor(group), spec -> spec.wrongClocks().seed(clusters.seed() + 1_000L * group.shard())
+                    () -> service.machineFor(group),
+                    spec -> spec.wrongClocks()
+                            .seed(clusters.seed() + 1_000L * group.shard())
                             .settings(settings ->
                                     settings.limits(RaftLimits.defaults().withWatchBytes(64 << 10)))));
         }

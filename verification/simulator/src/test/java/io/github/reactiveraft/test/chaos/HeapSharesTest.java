@@ -92,7 +92,9 @@ class HeapSharesTest {
 
     @Seeds(2)
     void leadersOnTwoHostsShareTheRoomOfAThirdOneThatIsDown(RaftClusters clusters) {
-        HostCluster hosts = clusters.hosts(Map.of("rows", group -> machine(SCALE)), spec -> spec.wrongClocks().nodes(5));
+        HostCluster hosts = clusters.hosts(
+                Map.of("rows", group -> machine(SCALE)),
+                spec -> spec.wrongClocks().nodes(5));
         List<ServiceClient> groups =
                 List.of(create(hosts, "a", "h1", "h2", "h5"), create(hosts, "b", "h3", "h4", "h5"));
         hosts.awaitBalance().block();

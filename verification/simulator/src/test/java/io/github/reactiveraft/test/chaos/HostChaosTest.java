@@ -64,7 +64,8 @@ class HostChaosTest {
     /** In the seeds, a leader soon admits an empty replica, which hides what that would do alone. */
     @Test
     void groupThatHasLostItsOnlyReplicaDoesNotBeginAgain() {
-        HostCluster hosts = HostCluster.simulated(Map.of("plain", group -> new RegisterMachine()), RaftClusterSpec::wrongClocks);
+        HostCluster hosts =
+                HostCluster.simulated(Map.of("plain", group -> new RegisterMachine()), RaftClusterSpec::wrongClocks);
         StepVerifier.create(hosts.createGroup(GroupSpec.of("a", "plain").withHosts("h1")))
                 .verifyComplete();
 

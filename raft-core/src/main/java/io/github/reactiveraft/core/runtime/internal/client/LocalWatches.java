@@ -19,7 +19,9 @@ public record LocalWatches<R>(WatchRegistry<R> registry, Supplier<Codec<R>> code
     public Flux<Change<R>> watch() {
         return Flux.defer(() -> {
             long acknowledged = acknowledgedIndex.getAsLong();
-            return registry.watch().filter(change -> change.index() > acknowledged).map(this::unshared);
+            return registry.watch()
+                    .filter(change -> change.index() > acknowledged)
+                    .map(this::unshared);
         });
     }
 

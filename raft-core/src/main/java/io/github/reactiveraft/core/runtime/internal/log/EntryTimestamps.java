@@ -46,8 +46,8 @@ public final class EntryTimestamps implements StepObserver {
         Duration timeout = group.timing().electionTimeoutMax().multipliedBy(3);
         this.start = new StartPoint(group.time(), last, lastTimestamp, group.loop(), timeout);
         this.group = group;
-        this.logClock =
-                new LogClock(lastTimestamp, group.time().logNanos(), group.time().wallMillis());
+        this.logClock = new LogClock(
+                lastTimestamp, group.time().logNanos(), group.time().wallMillis());
     }
 
     public StartPoint start() {

@@ -7,8 +7,6 @@ import io.github.reactiveraft.transport.rsocket.internal.connection.Endpoint;
 import io.github.reactiveraft.transport.rsocket.internal.wire.Batch;
 import io.github.reactiveraft.transport.rsocket.internal.wire.ClientErrors;
 import io.github.reactiveraft.transport.rsocket.internal.wire.ClientRequest;
-import io.github.reactiveraft.transport.rsocket.internal.wire.WireFormat;
-import io.rsocket.Payload;
 import java.util.ArrayList;
 import java.util.List;
 import reactor.core.publisher.Flux;
