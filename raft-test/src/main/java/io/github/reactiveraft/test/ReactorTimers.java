@@ -15,16 +15,18 @@ final class ReactorTimers {
     private final Field dueAt;
 
     ReactorTimers(VirtualTimeScheduler scheduler) throws ReflectiveOperationException {
-        Field queue = VirtualTimeScheduler.class.getDeclaredField("queue");
-        queue.setAccessible(true);
+        Class<?> type = VirtualTimeScheduler.class;
         this.scheduler = scheduler;
-        this.tasks = (Queue<?>) queue.get(scheduler);
-        this.dueAt = Class.forName(
-                        VirtualTimeScheduler.class.getName() + "$TimedRunnable",
-                        false,
-                        VirtualTimeScheduler.class.getClassLoader())
-                .getDeclaredField("time");
-        dueAt.setAccessible(true);
+        this.tasks = (Queue<?>) field(type, "queue").get(scheduler);
+        this.dueAt = field(Class.forName(type.getName() + "$TimedRunnable", false, type.getClassLoader()), "time");
+    }
+
+    private static Field field(Class<?> type, String name) throws NoSuchFieldException {
+        Field field = type.getDeclaredField(name);
+        if (!field.trySetAccessible()) {
+            throw new NoSuchFieldException(name);
+        }
+        return field;
     }
 
     /** The time until the next task, but at most this limit. */
