@@ -39,7 +39,8 @@ class BusyGroupsBudgetTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private final HostCluster hosts = HostCluster.simulated(
-            Map.of("sum", group -> new Sum()), spec -> spec.seed(1).network(NetworkModel.reliable()));
+            Map.of("sum", group -> new Sum()),
+            spec -> spec.seed(1).wrongClocks().network(NetworkModel.reliable()));
     private final SimHosts cluster = hosts.simulator();
     private long batchCount;
     private long wakeUpCount;
