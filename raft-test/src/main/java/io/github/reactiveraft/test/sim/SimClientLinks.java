@@ -128,6 +128,17 @@ final class SimClientLinks implements ClusterBinding.Nodes {
         return members.get(turn);
     }
 
+    /** For a call that is not repeated. A real client would not have a connection to a member that is down. */
+    NodeId chooseRunning() {
+        NodeId chosen = choose();
+        return network.server(chosen) != null
+                ? chosen
+                : members.stream()
+                        .filter(member -> network.server(member) != null)
+                        .findFirst()
+                        .orElse(chosen);
+    }
+
     void passOver(NodeId chosen, Throwable failure) {
         boolean isOfNoUse =
                 failure instanceof RaftException.Unavailable || failure instanceof RaftException.OutcomeUnknown;

@@ -308,11 +308,6 @@ public final class SimCluster<C, Q, R> extends SimMachines implements AutoClosea
         replays.close();
     }
 
-    @Override
-    Optional<String> wrongSnapshot(boolean isStrict) {
-        return group.wrongSnapshot(isStrict);
-    }
-
     /** Closes the stores of a {@code FileStateMachine} and deletes their directories. Time must not move afterwards. */
     @Override
     public void close() {

@@ -177,7 +177,10 @@ final class SimGateway implements ClientGateway, MemberReport.Source {
                 arrival.tryEmitEmpty();
             };
             return links.started()
-                    .thenMany(listen("watch", gateway -> gateway.watch().doFirst(release)))
+                    .thenMany(Flux.defer(() -> listen(
+                            "watch",
+                            links.chooseRunning(),
+                            gateway -> gateway.watch().doFirst(release))))
                     .doFinally(end -> release.run());
         });
     }

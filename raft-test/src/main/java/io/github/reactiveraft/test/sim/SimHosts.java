@@ -10,7 +10,6 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -105,13 +104,6 @@ public final class SimHosts extends SimMachines {
     @Override
     void compareGroups() {
         groups.values().forEach(SimGroup::compareReplicas);
-    }
-
-    @Override
-    Optional<String> wrongSnapshot(boolean isStrict) {
-        return groups.values().stream()
-                .flatMap(group -> group.wrongSnapshot(isStrict).stream())
-                .findFirst();
     }
 
     Listener listener() {

@@ -61,11 +61,12 @@ public abstract class SimMachines {
      */
     public Optional<String> findWrongSnapshot(boolean isStrict) {
         List<String> found = new ArrayList<>();
-        simulation().quietly(() -> wrongSnapshot(isStrict).ifPresent(found::add));
+        simulation()
+                .quietly(() -> applicationGroups()
+                        .forEach(group -> group.wrongSnapshot(isStrict).ifPresent(found::add)));
         return found.stream().findFirst();
     }
 
-    abstract Optional<String> wrongSnapshot(boolean isStrict);
     /** The groups that run the application's state machines. */
     abstract Collection<SimGroup> applicationGroups();
 
