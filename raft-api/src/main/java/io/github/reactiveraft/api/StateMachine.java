@@ -85,8 +85,9 @@ public interface StateMachine<C, Q, R> extends Codecs<C, Q, R> {
      * <p>Equal states must give equal numbers on every replica, also after a restore from a snapshot, and in every
      * version of Java and of the application: use {@code hashCode} only where its value is specified. To change the
      * calculation, turn digests off on every node during the upgrade, which makes the stored numbers void. The method
-     * must be fast and change nothing: for a large state, update the number with each command. An exception skips this
-     * comparison and does no harm to the node.
+     * must be fast and change nothing: for a large state, update the number with each command. An exception skips a
+     * comparison with the other replicas and does no harm to the node. Right after a restore, it counts as another
+     * number.
      *
      * <p>The comparison also covers the result and the changes of the one command at the compared index. So it finds
      * some differences even if you do not override this method, but not those in the output of other commands.

@@ -3,6 +3,7 @@ package io.github.reactiveraft.core.replicated;
 import io.github.reactiveraft.api.BlockingStateMachine;
 import io.github.reactiveraft.api.ClusterIdentity;
 import io.github.reactiveraft.api.Codec;
+import io.github.reactiveraft.api.ForwardingStateMachine;
 import io.github.reactiveraft.api.LeaderExecution;
 import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.api.model.EntryBatch;
@@ -14,7 +15,6 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -254,7 +254,7 @@ public final class Replica<C, R> {
 
     /** Captures what comes before the state in a snapshot. */
     public Publisher<ByteBuffer> sessions() {
-        long digest = usesDigests ? stateDigest().orElse(0) : 0;
+        long digest = digestForSnapshot();
         return new SessionSnapshotFormat<>(results).chunks(sessions, commandVersion, cluster, digest);
     }
 
@@ -288,7 +288,7 @@ public final class Replica<C, R> {
                     parts.clear();
                     sessions = reader.table();
                     cluster = reader.cluster();
-                    restoredDigest = usesDigests ? reader.digest() : null;
+                    restoredDigest = usesDigests && declaresDigest(machine) ? reader.digest() : null;
                     switchTo(reader.commandVersion());
                 }));
     }
@@ -310,12 +310,30 @@ public final class Replica<C, R> {
         return Optional.ofNullable(restoredDigest).filter(digest -> digest.check() != SnapshotDigest.Check.VOID);
     }
 
-    /** The state machine's own digest; empty if that throws, which the next comparison with the peers reports. */
-    public OptionalLong stateDigest() {
+    /** The state machine's own digest; throws what that throws. */
+    public long stateDigest() {
+        return machine.digest();
+    }
+
+    /**
+     * A release without {@code digest()} may follow one that has it. The 0 of an empty state does not tell them apart.
+     */
+    private static boolean declaresDigest(StateMachine<?, ?, ?> machine) {
         try {
-            return OptionalLong.of(machine.digest());
-        } catch (Throwable skipsTheComparison) {
-            return OptionalLong.empty();
+            Class<?> owner = machine.getClass().getMethod("digest").getDeclaringClass();
+            return owner == ForwardingStateMachine.class
+                    ? declaresDigest(((ForwardingStateMachine<?, ?, ?>) machine).wrapped())
+                    : owner != StateMachine.class;
+        } catch (NoSuchMethodException inNativeImage) {
+            return true;
+        }
+    }
+
+    private long digestForSnapshot() {
+        try {
+            return usesDigests ? stateDigest() : 0;
+        } catch (Throwable reportedAtTheNextComparison) {
+            return 0;
         }
     }
 

@@ -2,15 +2,22 @@ package io.github.reactiveraft.core.replicated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.reactiveraft.api.ApplyContext;
 import io.github.reactiveraft.api.Codec;
+import io.github.reactiveraft.api.ForwardingStateMachine;
+import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.core.replicated.SnapshotDigest.Check;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.test.StepVerifier;
 
 class SnapshotDigestTest {
 
@@ -96,6 +103,67 @@ class SnapshotDigestTest {
             assertThat(remover.finish()).isTrue();
             assertThat(reader.table().count()).isZero();
             assertThat(reader.digest()).isEqualTo(new SnapshotDigest(9, isBackup ? Check.ADVISORY : Check.REQUIRED));
+        }
+    }
+
+    @Test
+    void onlyAReleaseThatHasADigestIsCompared() {
+        StateMachine<Long, String, Long> none = new Stateless();
+        StateMachine<Long, String, Long> zero = new Stateless() {
+            @Override
+            public long digest() {
+                return 0;
+            }
+        };
+
+        assertThat(digestAfterRestore(none)).isEmpty();
+        assertThat(digestAfterRestore(new ForwardingStateMachine<>(none) {})).isEmpty();
+        assertThat(digestAfterRestore(new ForwardingStateMachine<>(zero) {}))
+                .contains(new SnapshotDigest(9, Check.REQUIRED));
+    }
+
+    private static Optional<SnapshotDigest> digestAfterRestore(StateMachine<Long, String, Long> machine) {
+        Replica<Long, Long> replica = new Replica<>(machine, () -> {}, true);
+        StepVerifier.create(replica.restore(Flux.just(ByteBuffer.wrap(snapshot(9)))))
+                .verifyComplete();
+        return replica.restoredDigest();
+    }
+
+    private static class Stateless implements StateMachine<Long, String, Long> {
+
+        @Override
+        public Long apply(Long command, ApplyContext<Long> context) {
+            return command;
+        }
+
+        @Override
+        public Long query(String query) {
+            return 0L;
+        }
+
+        @Override
+        public Flux<ByteBuffer> snapshot() {
+            return Flux.empty();
+        }
+
+        @Override
+        public Mono<Void> restore(Flux<ByteBuffer> chunks) {
+            return chunks.then();
+        }
+
+        @Override
+        public Codec<Long> commandCodec() {
+            return Codec.int64();
+        }
+
+        @Override
+        public Codec<String> queryCodec() {
+            return Codec.utf8();
+        }
+
+        @Override
+        public Codec<Long> resultCodec() {
+            return Codec.int64();
         }
     }
 }

@@ -236,14 +236,14 @@ class RestoredDigestTest {
     }
 
     @Test
-    void exceptionOfDigestSkipsTheComparison() {
+    void exceptionOfDigestIsAMismatchOnlyIfTheCapturedStateHadADigest() {
         fillAndStop(Kind.BLOCKING.with(THROWING));
         RaftNode<Long, String, Long> node = start(1, Kind.BLOCKING.with(FIRST), ON);
         await(node.submit(1L));
         await(node.admin().takeSnapshot());
         stopAll();
 
-        assertThat(await(start(1, Kind.BLOCKING.with(THROWING), ON).read(""))).isEqualTo(8);
+        assertStops(start(1, Kind.BLOCKING.with(THROWING), ON).terminated());
     }
 
     @ParameterizedTest

@@ -7,7 +7,7 @@ import io.github.reactiveraft.core.replicated.SnapshotDigest;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.group.GroupStorage;
 import java.util.HexFormat;
-import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Mono;
@@ -17,14 +17,12 @@ public final class SnapshotDigests {
 
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotDigests.class);
 
-    private static final String CAUSES = "Either snapshot() reads the state later instead of capturing it at once,"
-            + " or snapshot() or restore() leaves something out, or digest() was changed.";
+    /** Short, because a host reports only the first 600 chars of a replica's failure. */
+    private static final String REMEDY = " Its files are kept. Leave the other members running, take no snapshots, and"
+            + " follow docs/operate/divergence.md. If only digest() was changed, set digest-entries=0";
 
-    private static final String REMEDY = " Its files are kept. Do not restart or empty other members yet: their"
-            + " snapshots may be wrong too, while their running states are right. Take a snapshot on each of them while"
-            + " no commands come in, and save by queries whatever snapshot() leaves out. Then correct the state machine"
-            + " and repair this member, as docs/operate/divergence.md says. If only digest() was changed, or to accept"
-            + " this state for good, set digest-entries=0 (RaftSettings.Spec.digests(0))";
+    private static final String CAUSES =
+            "Either snapshot() reads the state late, or it or restore() leaves something out, or digest() was changed.";
 
     private SnapshotDigests() {}
 
@@ -59,22 +57,33 @@ public final class SnapshotDigests {
 
     private static void compare(
             GroupContext group, SnapshotMeta snapshot, Replica<?, ?> replica, SnapshotDigest stored) {
-        OptionalLong restored = replica.stateDigest();
-        if (restored.isEmpty() || restored.getAsLong() == stored.value()) {
-            return;
+        String restored;
+        Throwable cause = null;
+        try {
+            long digest = replica.stateDigest();
+            if (digest == stored.value()) {
+                return;
+            }
+            restored = "its digest is " + HexFormat.of().toHexDigits(digest) + " instead of "
+                    + HexFormat.of().toHexDigits(stored.value());
+        } catch (Throwable thrown) {
+            // It has worked for the captured state. A field that the snapshot lacks is often null.
+            restored = "digest() now throws " + thrown.getClass().getName();
+            cause = thrown;
         }
-        String difference = "is not the one that was captured: its digest is "
-                + HexFormat.of().toHexDigits(restored.getAsLong()) + " instead of "
-                + HexFormat.of().toHexDigits(stored.value()) + ". " + CAUSES;
+        String difference = "is not the one that was captured: " + restored + ". " + CAUSES;
         if (stored.check() == SnapshotDigest.Check.REQUIRED) {
-            throw new WrongStateException("the state restored from its snapshot at index " + snapshot.index()
-                    + " of term " + snapshot.lastIncluded().term() + " " + difference + REMEDY);
+            throw new WrongStateException(
+                    "the state restored from its snapshot at index " + snapshot.index() + " of term "
+                            + snapshot.lastIncluded().term() + " " + difference + REMEDY,
+                    cause);
         }
         LOG.warn(
                 "node={} index={} the state restored from a backup {} The node goes on with this state, so check the data",
                 group.logName(),
                 snapshot.index(),
-                difference);
+                difference,
+                cause);
     }
 
     /** The restore has ended, but with another state than the one that was captured. */
@@ -82,8 +91,8 @@ public final class SnapshotDigests {
 
         private static final long serialVersionUID = 1L;
 
-        private WrongStateException(String message) {
-            super(message);
+        private WrongStateException(String message, @Nullable Throwable cause) {
+            super(message, cause);
         }
     }
 }
