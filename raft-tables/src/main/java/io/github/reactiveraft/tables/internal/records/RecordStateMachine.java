@@ -22,6 +22,8 @@ import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -91,7 +93,10 @@ public final class RecordStateMachine<S> extends SimpleStateMachine<State<S>, Co
             return DONE;
         }
         if (command instanceof OwnCommand.Upgrade upgrade) {
+            Set<String> added = new TreeSet<>(upgrade.schema().keySet());
+            added.removeAll(state().schema().elements().keySet());
             update(release.states().upgraded(state(), upgrade.schema()));
+            LOG.info("index={} {} has switched to a release that adds {}", context.index(), this, added);
             return DONE;
         }
         CommandRun.Done<S> done = new CommandRun<>(release.definition(), release.states(), state(), context)
