@@ -22,7 +22,8 @@ open module io.github.reactiveraft.tables {
 
     exports io.github.reactiveraft.tables;
     exports io.github.reactiveraft.tables.internal.client to
-            io.github.reactiveraft.spring;
+            io.github.reactiveraft.spring,
+            io.github.reactiveraft.test;
     exports io.github.reactiveraft.tables.internal.json to
             io.github.reactiveraft.spring,
             io.github.reactiveraft.test;

@@ -37,7 +37,7 @@ public final class ClusterNode<C, Q, R> {
     private final MachineFaults machine;
     private final ClusterRun run;
     private final TimeDriver driver;
-    private final ToLongFunction<ClusterNode<C, Q, R>> appliedByLeader;
+    private final ToLongFunction<ClusterNode<C, Q, R>> watchStart;
 
     ClusterNode(
             SimCluster<C, Q, R> cluster,
@@ -45,13 +45,13 @@ public final class ClusterNode<C, Q, R> {
             MachineFaults machine,
             ClusterRun run,
             TimeDriver driver,
-            ToLongFunction<ClusterNode<C, Q, R>> appliedByLeader) {
+            ToLongFunction<ClusterNode<C, Q, R>> watchStart) {
         this.cluster = cluster;
         this.index = index;
         this.machine = machine;
         this.run = run;
         this.driver = driver;
-        this.appliedByLeader = appliedByLeader;
+        this.watchStart = watchStart;
     }
 
     /** Throws if this is a node of another cluster, or if another thread than the cluster's calls. */
@@ -108,14 +108,13 @@ public final class ClusterNode<C, Q, R> {
 
     /**
      * Emits the changes that this node applies after the subscription. If the node is still starting, the watch begins
-     * when it has started. A follower that is connected to its leader leaves out what the leader has applied, so the
-     * watch begins after the commands of the test's set-up. The Flux never completes, so request or {@code take} as
-     * many changes as you expect. It ends with {@link RaftException.Unavailable} when the node crashes, or at once if
-     * the node is down.
+     * when it has started. A node that has had no fault leaves out what any node has applied, so the watch begins after
+     * the commands of the test's set-up. The Flux never completes, so request or {@code take} as many changes as you
+     * expect. It ends with {@link RaftException.Unavailable} when the node crashes, or at once if the node is down.
      */
     public Flux<Change<R>> watch() {
         return driver.flux(Flux.defer(() -> {
-            long acknowledged = appliedByLeader.applyAsLong(this);
+            long acknowledged = watchStart.applyAsLong(this);
             return life().flatMapMany(NodeLifetime::watch)
                     .filter(change -> change.index() > acknowledged)
                     .publishOn(run.clients(), 1);

@@ -29,6 +29,11 @@ final class ClusterRun {
     /** The heartbeats of this time take seconds, so a longer wait skips idle time. */
     private static final Duration LONGEST_SIMULATED = Duration.ofHours(1);
 
+    /**
+     * Such a wait begins with this much in which the timeouts of nodes and clients end, and faults have their effect.
+     */
+    private static final Duration SIMULATED_FIRST = Duration.ofMinutes(3);
+
     /** A call that takes longer waits for a later event, and does not keep idle time from being skipped. */
     private static final Duration LONGEST_CALL = Duration.ofSeconds(15);
 
@@ -72,7 +77,8 @@ final class ClusterRun {
 
     void advance(Duration duration) {
         if (isLong(duration)) {
-            skip(duration);
+            catchUp();
+            skip(duration, newSkip());
         } else {
             simulate(duration);
         }
@@ -80,7 +86,10 @@ final class ClusterRun {
 
     void skip(Duration duration) {
         catchUp();
-        TimeSkip skip = newSkip();
+        skip(duration, new TimeSkip(this, new IdleTime(cluster, Duration.ZERO)));
+    }
+
+    private void skip(Duration duration, TimeSkip skip) {
         Duration start = elapsed();
         for (Duration left = duration;
                 !left.isZero();
@@ -95,8 +104,9 @@ final class ClusterRun {
         simulate(Duration.ZERO);
     }
 
+    /** For a long wait of a test that has not asked for a skip. */
     TimeSkip newSkip() {
-        return new TimeSkip(this, new IdleTime(cluster));
+        return new TimeSkip(this, new IdleTime(cluster, SIMULATED_FIRST));
     }
 
     private void simulate(Duration duration) {
@@ -173,6 +183,11 @@ final class ClusterRun {
         simulation().failure().ifPresent(failure -> {
             throw failure;
         });
+    }
+
+    /** The number of commands that the cluster has applied, in all groups. */
+    long commandCount() {
+        return cluster.commandCount();
     }
 
     Simulation simulation() {

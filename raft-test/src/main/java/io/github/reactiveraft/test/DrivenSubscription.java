@@ -104,8 +104,8 @@ final class DrivenSubscription<T> implements CoreSubscriber<T>, Subscription {
         if (!isOver) {
             cancel();
             subscriber.onError(reason);
-            if (UnhandledErrors.hasEndedBaseSubscriber(subscriber)) {
-                driver.onUnhandled(reason);
+            if (!isSingle && wait == null) {
+                driver.onStopped(reason, arrivedCount > 0);
             }
         }
     }

@@ -45,15 +45,6 @@ final class LeaderFinder<C, Q, R> {
         return current().filter(this::isConverged);
     }
 
-    /** The last index that the leader has applied; 0 if there is none, or if it cannot talk to this node. */
-    long appliedByLeaderOf(ClusterNode<C, Q, R> node) {
-        return current()
-                .filter(leader -> isReachable(node, leader))
-                .flatMap(ClusterNode::status)
-                .map(RaftStatus::lastApplied)
-                .orElse(0L);
-    }
-
     private boolean isConverged(ClusterNode<C, Q, R> leader) {
         long end = leader.status().map(RaftStatus::lastIndex).orElse(0L);
         return nodes.stream()

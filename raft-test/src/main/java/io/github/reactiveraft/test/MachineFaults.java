@@ -19,6 +19,7 @@ final class MachineFaults {
     private final SimMachine machine;
     private final boolean hasDisks;
     private Sinks.Empty<Void> end = Sinks.empty();
+    private boolean mayHaveFallenBehind;
 
     MachineFaults(SimMachines cluster, SimMachine machine, boolean hasDisks) {
         this.cluster = cluster;
@@ -40,13 +41,24 @@ final class MachineFaults {
         return end;
     }
 
+    /** Whether any fault so far could have kept it from applying what the others have applied. */
+    boolean mayHaveFallenBehind() {
+        return mayHaveFallenBehind;
+    }
+
+    void onDisturbed() {
+        mayHaveFallenBehind = true;
+    }
+
     void crash() {
+        onDisturbed();
         machine.kill(false);
         end.tryEmitEmpty();
     }
 
     void powerCut() {
         requireDisks();
+        onDisturbed();
         machine.kill(true);
         end.tryEmitEmpty();
     }
@@ -54,6 +66,7 @@ final class MachineFaults {
     void restart() {
         end.tryEmitEmpty();
         end = Sinks.empty();
+        onDisturbed();
         machine.start();
     }
 
@@ -74,6 +87,7 @@ final class MachineFaults {
 
     void slowLinkTo(MachineFaults other, Duration delay) {
         requireDelay(delay);
+        other.onDisturbed();
         cluster.network().link(id(), other.id()).slow(delay, Duration.ZERO);
     }
 
@@ -97,6 +111,7 @@ final class MachineFaults {
     }
 
     void stallStateMachine(Duration duration) {
+        onDisturbed();
         machine.process().ifPresent(process -> {
             process.stallStateMachine(true);
             cluster.simulation()
@@ -128,6 +143,7 @@ final class MachineFaults {
 
     private void noteIf(boolean isDone, Fault fault) {
         if (isDone) {
+            onDisturbed();
             cluster.faults().onFault(fault, id());
         }
     }

@@ -36,8 +36,9 @@ import reactor.core.publisher.Mono;
  * <p><b>Failures</b> name the seed and how to repeat the run. The run fails if a safety rule is broken, the state
  * machine throws, replicas differ, or a node stops unexpectedly. Then all current and future subscribers get an
  * {@link AssertionError}. A subscriber that waits longer than the {@link RaftClusterSpec#limit(Duration) limit}, by
- * default 60 s of virtual time, gets one as well, but the run can go on unless the subscriber has no error handler. All
- * other errors are {@link RaftException}s, as in production.
+ * default 60 s of virtual time, gets one as well, but the run can go on. If that ends a watch for which no StepVerifier
+ * or {@code block()} waits, the test fails unless the watch has got all changes. All other errors are
+ * {@link RaftException}s, as in production.
  *
  * <p>A cluster belongs to the thread that created it: calls from other threads throw {@link IllegalStateException}.
  * Clusters on different threads are independent.
@@ -58,8 +59,8 @@ public final class RaftCluster<C, Q, R> extends ClusterFaults implements AutoClo
         super(cluster, spec);
         this.cluster = cluster;
         this.nodes = IntStream.range(0, cluster.size())
-                .mapToObj(index ->
-                        new ClusterNode<>(cluster, index, machines.get(index), run, driver, this::appliedByLeader))
+                .mapToObj(
+                        index -> new ClusterNode<>(cluster, index, machines.get(index), run, driver, this::watchStart))
                 .toList();
         this.leadership = new LeaderFinder<>(nodes, cluster.checks()::membership, cluster.network());
         cluster.onNodeFailure((node, isStart, cause) -> onFailure(node, cause));
@@ -116,12 +117,13 @@ public final class RaftCluster<C, Q, R> extends ClusterFaults implements AutoClo
     /**
      * Creates a remote client that runs the production code. Its messages cross the simulated network, where they can
      * be lost, late or duplicated like those of nodes. If a node cannot serve a request, the client tries the next one,
-     * for up to 10 s.
+     * for up to 10 s. Its {@code watch()} begins after all commands that the cluster has applied, whoever has sent
+     * them.
      *
      * @param name identifies the client; clients with different names make different random choices
      */
     public RaftClient<C, Q, R> client(String name) {
-        return new TimeDrivingClient<>(cluster.client(name, CLIENT_TIMEOUT), driver, run.clients());
+        return new TimeDrivingClient<>(cluster.clientWithExactWatches(name, CLIENT_TIMEOUT), driver, run.clients());
     }
 
     /**
@@ -129,7 +131,7 @@ public final class RaftCluster<C, Q, R> extends ClusterFaults implements AutoClo
      * advance virtual time. A StepVerifier and {@code block()} still advance it.
      */
     public RaftClient<C, Q, R> backgroundClient(String name) {
-        return driver.background().of(RaftClient.class, cluster.client(name, CLIENT_TIMEOUT));
+        return driver.background().of(RaftClient.class, cluster.clientWithExactWatches(name, CLIENT_TIMEOUT));
     }
 
     /** All nodes, up or down, in the order of their numbers. */
@@ -214,7 +216,7 @@ public final class RaftCluster<C, Q, R> extends ClusterFaults implements AutoClo
      * it. Afterwards, do not call {@link #advance}, or wait for a publisher of this cluster.
      * {@link RaftClusterExtension} calls this after every test.
      *
-     * @throws AssertionError if a subscriber without an error handler has waited for longer than the limit
+     * @throws AssertionError if the limit has ended a watch that would have got later changes
      */
     @Override
     public void close() {
@@ -233,8 +235,9 @@ public final class RaftCluster<C, Q, R> extends ClusterFaults implements AutoClo
         return cluster.isLeader(cluster.number(machine.id()));
     }
 
-    private long appliedByLeader(ClusterNode<C, Q, R> follower) {
-        return leadership.appliedByLeaderOf(follower);
+    /** A node that a fault may have left behind delivers what it catches up on, which the test may want to see. */
+    private long watchStart(ClusterNode<C, Q, R> node) {
+        return machines.get(nodes.indexOf(node)).mayHaveFallenBehind() ? 0 : cluster.lastCommandIndex();
     }
 
     private Mono<NodeLifetime<C, Q, R>> leaderLife() {

@@ -67,6 +67,7 @@ public final class RaftClusters {
     void checkAndClose() {
         try {
             made.forEach(SimulatedCluster::check);
+            made.forEach(SimulatedCluster::warnOfWrongSnapshot);
         } finally {
             made.forEach(SimulatedCluster::release);
         }

@@ -56,6 +56,7 @@ public abstract class SimulatedCluster {
             throw new IllegalArgumentException(
                     from + " is neither another node nor a client: create a client before you block it");
         }
+        machines.forEach(MachineFaults::onDisturbed);
         cluster.network().firewall().block(NodeId.of(from), callee, Firewall.Action.DROP);
     }
 
@@ -66,6 +67,7 @@ public abstract class SimulatedCluster {
      * @throws IllegalArgumentException if no node has this name
      */
     public void blockIncoming(String node) {
+        machines.forEach(MachineFaults::onDisturbed);
         cluster.network().firewall().blockIncoming(nodeNamed(node), Firewall.Action.DROP);
     }
 
@@ -75,6 +77,7 @@ public abstract class SimulatedCluster {
      * @throws IllegalArgumentException if no node has this name
      */
     public void blockOutgoing(String node) {
+        machines.forEach(MachineFaults::onDisturbed);
         cluster.network().firewall().blockOutgoing(nodeNamed(node), Firewall.Action.DROP);
     }
 
@@ -97,6 +100,7 @@ public abstract class SimulatedCluster {
     /** Changes how messages travel from now on. For example, {@link NetworkModel#unreliable} loses some of them. */
     public void network(NetworkModel model) {
         run.requireOwner();
+        machines.forEach(MachineFaults::onDisturbed);
         cluster.network().model(model);
     }
 
@@ -151,8 +155,8 @@ public abstract class SimulatedCluster {
     }
 
     /**
-     * Lets virtual time pass. Up to an hour is simulated with every heartbeat; a longer time passes as in
-     * {@link #skip}.
+     * Lets virtual time pass. Up to an hour is simulated with every heartbeat; of a longer time, only the first three
+     * minutes are, and the rest passes as in {@link #skip}.
      *
      * @throws AssertionError if the run has failed
      * @throws IllegalStateException if called from inside the simulation; use a delay on {@link #scheduler()} there
@@ -205,18 +209,31 @@ public abstract class SimulatedCluster {
      */
     public void check() {
         run.check();
-        cluster.findWrongSnapshot(checksSnapshots).ifPresent(mistake -> {
-            if (checksSnapshots) {
+        driver.requireAllServed();
+        if (checksSnapshots) {
+            cluster.findWrongSnapshot(true).ifPresent(mistake -> {
                 throw run.failure(mistake);
-            }
-            LOG.warn("{} To make this fail the test, add spec.checkSnapshots().", mistake);
-        });
+            });
+        }
+    }
+
+    /** Only after the test, which may count the instances of its state machine or their calls. */
+    void warnOfWrongSnapshot() {
+        if (!checksSnapshots) {
+            cluster.findWrongSnapshot(false)
+                    .ifPresent(
+                            mistake -> LOG.warn("{} To make this fail the test, add spec.checkSnapshots().", mistake));
+        }
     }
 
     /** Cuts these machines off from all others, but not from each other. */
     void separate(List<MachineFaults> together) {
         List<NodeId> ids = together.stream().map(MachineFaults::id).toList();
         cluster.faults().onFault(Fault.PARTITION_SPLIT, ids);
+        boolean isMinority = 2 * together.size() <= machines.size();
+        machines.stream()
+                .filter(machine -> together.contains(machine) == isMinority)
+                .forEach(MachineFaults::onDisturbed);
         cluster.network().separate(ids);
     }
 

@@ -3,10 +3,8 @@ package io.github.reactiveraft.test;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
 import reactor.core.Exceptions;
@@ -36,16 +34,15 @@ import reactor.core.publisher.Mono;
 final class TimeDriver {
 
     private static final int MAX_VAIN_COUNT = 100;
-    private static final int MAX_CAUSE_COUNT = 20;
 
     private static final String THREAD_HINT =
             " (time does not wait for other threads: give operators such as publishOn the cluster's scheduler(),"
                     + " and use StepVerifier.withVirtualTime for delays and timeouts)";
 
     private static final String UNSERVED =
-            "a subscriber without an error handler has waited for the whole limit, and its subscription has ended."
-                    + " On this publisher, subscribe() moves time until it ends, and a watch never does. Use a"
-                    + " StepVerifier, or subscribe in the background: to backgroundClient(..), or to node.raft()";
+            "a subscriber has waited for the whole limit, and its subscription has ended. On this publisher,"
+                    + " subscribe() moves time until it ends, and a watch never does. Use StepVerifier.verify, or"
+                    + " subscribe to cluster.backgroundClient(..)";
 
     private final ClusterRun run;
     private final Duration limit;
@@ -62,7 +59,9 @@ final class TimeDriver {
     private @Nullable Wait currentWait;
 
     private @Nullable AssertionError lastLimitFailure;
-    private boolean hasUnserved;
+
+    /** Later commands were missed by a subscription that the limit has ended. */
+    private long servedCommandCount = Long.MAX_VALUE;
 
     private int vainCount;
     /** Until then nobody waits in vain: something goes on that was to take so long. */
@@ -175,21 +174,26 @@ final class TimeDriver {
         return failure;
     }
 
-    /** A subscriber drops this error. If it says that the limit is over, the test would never learn of that. */
-    void onUnhandled(Throwable error) {
-        if (Stream.iterate(error, Objects::nonNull, Throwable::getCause)
-                .limit(MAX_CAUSE_COUNT)
-                .anyMatch(cause -> cause.equals(lastLimitFailure))) {
-            hasUnserved = true;
-            run.simulation().fail(new AssertionError(UNSERVED, error));
+    /**
+     * A Flux has ended for which the test does not wait. If the limit is the reason, the test may never learn of that,
+     * and take the silence for an absence of changes.
+     */
+    void onStopped(AssertionError reason, boolean hasDelivered) {
+        if (!reason.equals(lastLimitFailure)) {
+            return;
+        }
+        if (hasDelivered) {
+            servedCommandCount = Math.min(servedCommandCount, run.commandCount());
+        } else {
+            servedCommandCount = -1;
+            run.simulation().fail(new AssertionError(UNSERVED, reason));
         }
     }
 
-    /** Throws a new error, because the run's own may be on its way already, and cannot suppress itself. */
+    /** Throws if such a Flux has delivered nothing, or if there were commands after its end. */
     void requireAllServed() {
-        if (hasUnserved) {
-            AssertionError failure = run.simulation().failure().orElseThrow();
-            throw new AssertionError(failure.getMessage(), failure);
+        if (run.commandCount() > servedCommandCount) {
+            throw run.failure(UNSERVED);
         }
     }
 

@@ -25,8 +25,7 @@ import reactor.test.StepVerifier;
 /**
  * Recognises the subscribers for which a test's thread will wait: a StepVerifier, {@code block()} and the adapters of
  * the recipes. Only Reactor's hook for the last operator sees them. The hook is global, so each thread has one of
- * these, with the clusters that it has created; on other threads the hook does nothing. It also recognises the
- * subscribers that would drop a cluster's complaint about them.
+ * these, with the clusters that it has created; on other threads the hook does nothing.
  */
 final class WaitingSubscribers {
 
@@ -75,14 +74,6 @@ final class WaitingSubscribers {
     private static Publisher<Object> observed(Publisher<Object> chain) {
         WaitingSubscribers own = OF_THREAD.get();
         return own != null && chain instanceof CorePublisher<Object> core ? own.new Observed(core) : chain;
-    }
-
-    /** Any thread may call this, but a cluster signals only on its own. */
-    private static void onUnhandled(Throwable error) {
-        WaitingSubscribers own = OF_THREAD.get();
-        if (own != null) {
-            own.drivers().forEach(driver -> driver.onUnhandled(error));
-        }
     }
 
     private List<TimeDriver> drivers() {
@@ -155,8 +146,6 @@ final class WaitingSubscribers {
                 block(chain, subscriber, () -> latch.getCount() == 0);
             } else if (last instanceof Future<?> future && isCalledByAdapter()) {
                 block(chain, subscriber, future::isDone);
-            } else if (UnhandledErrors.areDroppedBy(subscriber)) {
-                chain.subscribe(new UnhandledErrors(subscriber, WaitingSubscribers::onUnhandled));
             } else {
                 chain.subscribe(subscriber);
             }

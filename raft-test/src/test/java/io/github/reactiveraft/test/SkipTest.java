@@ -9,6 +9,7 @@ import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftStatus;
 import io.github.reactiveraft.api.host.GroupSpec;
 import io.github.reactiveraft.tables.Command;
+import io.github.reactiveraft.tables.DurableConsumer;
 import io.github.reactiveraft.tables.Query;
 import io.github.reactiveraft.tables.Service;
 import io.github.reactiveraft.tables.ServiceClient;
@@ -36,7 +37,7 @@ class SkipTest {
     private static final long HALF_DAY_MILLIS = Duration.ofHours(12).toMillis();
     private static final long CLOSE_MILLIS = 20;
 
-    /** The heartbeats of ten minutes take more. */
+    /** The heartbeats of three minutes take about as many. */
     private static final long FEW_TASKS = 30_000;
 
     private final List<Long> delays = new ArrayList<>();
@@ -145,6 +146,61 @@ class SkipTest {
     }
 
     @Seeds(1)
+    void followerBehindASlowLinkHearsOfATimerBeforeTimeIsSkipped(RaftClusters clusters) {
+        RaftCluster<Long, String, Long> cluster = withDailyAlarm(clusters, spec -> {});
+        ClusterNode<Long, String, Long> follower = cluster.followers().get(0);
+        cluster.slowLink(cluster.leader(), follower, Duration.ofMillis(300));
+        List<Long> hours = new ArrayList<>();
+        follower.raft()
+                .orElseThrow()
+                .watch(1)
+                .subscribe(change -> hours.add(cluster.elapsed().toHours()), closed -> {});
+
+        cluster.skip(DAY.multipliedBy(3));
+
+        assertThat(hours).containsExactly(12L, 36L, 60L);
+    }
+
+    @Seeds(1)
+    void faultHasItsEffectInALongWait(RaftClusters clusters) {
+        RaftCluster<Long, String, Long> cluster = clusters.simulated(Sum::new);
+        ClusterNode<Long, String, Long> leader = cluster.leader();
+        cluster.blockIncoming(leader);
+
+        cluster.advance(DAY);
+
+        assertThat(leader.isLeader()).isFalse();
+    }
+
+    @Seeds(1)
+    void idleConsumerLetsTimePassAndGetsItsEventOnTime(RaftClusters clusters) {
+        record Remind() implements Command<Void> {}
+        record Reminder() {}
+        DurableConsumer<Reminder> mailer = DurableConsumer.of("mailer", Reminder.class);
+        Service service = Service.named("reminders")
+                .consumer(mailer)
+                .voidCommand(Remind.class, (remind, tx) -> tx.emit(new Reminder()))
+                .command(Hold.class, (hold, tx) -> {
+                    tx.schedule("remind", WEEK, new Remind());
+                    return "held";
+                })
+                .build();
+        var cluster = clusters.simulated(service::machine);
+        List<Long> hours = new ArrayList<>();
+        ServiceClusters.backgroundClient(cluster, "worker")
+                .consume(
+                        mailer,
+                        delivery -> Mono.just(hours.add(cluster.elapsed().toHours())))
+                .subscribe();
+        ServiceClusters.client(cluster, "c1").submit(new Hold()).block();
+
+        cluster.skip(MONTH);
+
+        assertThat(hours).containsExactly(WEEK.toHours());
+        assertThat(taskCount(cluster)).isLessThan(FEW_TASKS);
+    }
+
+    @Seeds(1)
     void rowOfAServiceExpiresAtItsTime(RaftClusters clusters) {
         Table<Integer, String> holds = Table.of("holds", Integer.class, String.class);
         Service service = Service.named("holds")
@@ -177,7 +233,8 @@ class SkipTest {
                 .verifyComplete();
 
         expectPunctual(21);
-        assertThat(taskCount(cluster)).isLessThan(FEW_TASKS);
+        // Each wait simulates its first three minutes.
+        assertThat(taskCount(cluster)).isLessThan(5 * FEW_TASKS);
     }
 
     @Seeds(1)

@@ -10,7 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import reactor.core.publisher.BaseSubscriber;
 
-/** A subscriber that would drop the error of the limit fails the test instead. */
+/** A watch that the limit ends behind the back of a test fails that test. */
 class UnservedSubscriptionTest {
 
     private static final String REMEDY = "backgroundClient";
@@ -48,14 +48,22 @@ class UnservedSubscriptionTest {
     }
 
     @Test
-    void runGoesOnIfTheErrorIsHandled() {
-        cluster.node(1).watch().subscribe(change -> {}, seen::add);
-        cluster.node(1).watch().onErrorComplete().subscribe(seen::add);
+    void watchThatHasSeenNothingFailsEvenWithAnErrorHandler() {
+        cluster.node(1).watch().subscribe(seen::add, error -> {});
 
-        assertThat(seen).singleElement().isInstanceOf(AssertionError.class);
-        assertThat(cluster.submit(1L).block()).isEqualTo(1);
+        assertThatThrownBy(cluster::close).hasMessageContaining(REMEDY);
+    }
+
+    @Test
+    void watchOfPastChangesFailsOnlyIfItMissesALaterCommand() {
+        cluster.submit(5L).block();
+        cluster.node(1).watch(1).subscribe(change -> seen.add(change.value()));
         cluster.check();
-        cluster.close();
+
+        assertThat(seen).containsExactly(5L);
+        assertThat(cluster.submit(1L).block()).isEqualTo(6);
+        assertThatThrownBy(cluster::check).hasMessageContaining(REMEDY);
+        assertThatThrownBy(cluster::close).hasMessageContaining(REMEDY);
     }
 
     @Test

@@ -58,6 +58,24 @@ class WatchAfterCommandsTest {
         expectOnlyLaterCommands(cluster::submit, cluster.followers().get(0).watch());
     }
 
+    @Seeds(3)
+    void ofAClientAfterTheSetUpOfTheTest(RaftClusters clusters) {
+        RaftCluster<Long, String, Long> cluster = clusters.simulated(Sum::new);
+
+        expectOnlyLaterCommands(cluster::submit, cluster.client("c1").watch());
+    }
+
+    @Seeds(10)
+    void afterTheLeaderHasCrashed(RaftClusters clusters) {
+        RaftCluster<Long, String, Long> cluster = clusters.simulated(Sum::new);
+        cluster.submit(1L).block();
+        ClusterNode<Long, String, Long> follower = cluster.followers().get(0);
+        cluster.crash(cluster.leader());
+
+        expectFirst(follower.watch(), cluster.submit(1L), 2);
+        expectFirst(cluster.client("c1").watch(), cluster.submit(1L), 3);
+    }
+
     @Seeds(5)
     void asTheFirstCallOnANewCluster(RaftClusters clusters) {
         for (int count : new int[] {1, 3}) {
@@ -78,14 +96,15 @@ class WatchAfterCommandsTest {
     }
 
     @Seeds(1)
-    void followerThatIsCutOffStillDeliversWhatItCatchesUpOn(RaftClusters clusters) {
+    void followerThatWasCutOffStillDeliversWhatItCatchesUpOn(RaftClusters clusters) {
         RaftCluster<Long, String, Long> cluster = clusters.simulated(Sum::new);
         cluster.awaitConverged().block();
         ClusterNode<Long, String, Long> follower = cluster.followers().get(0);
         cluster.isolate(follower);
         cluster.submit(5L).block();
+        cluster.heal();
 
-        expectFirst(follower.watch(), Mono.fromRunnable(cluster::heal), 5);
+        expectFirst(follower.watch(), Mono.empty(), 5);
     }
 
     private static void expectOnlyLaterCommands(Function<Long, Mono<Long>> submit, Flux<Change<Long>> watch) {

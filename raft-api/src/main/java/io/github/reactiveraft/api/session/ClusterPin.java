@@ -63,15 +63,19 @@ public final class ClusterPin {
      * A member has sent this {@link io.github.reactiveraft.api.spi.ClientGateway#acknowledgedIndex index} with the
      * result of a command. Call it before the result is passed on. It is ignored for a cluster without an id, which
      * another one with a shorter log may replace unnoticed.
+     *
+     * @param before the {@link #acknowledgedIndex} when the command was sent. A lower index means that the log has
+     *     become shorter, as when a single node runs on an old copy of its directory
+     * @param index 0 if the member has sent none
      */
-    public void acknowledged(long index) {
-        if (id != null) {
-            acknowledgedIndex.accumulateAndGet(index, Math::max);
+    public void acknowledged(long before, long index) {
+        if (id != null && index > 0) {
+            acknowledgedIndex.updateAndGet(known -> index < before ? index : Math.max(known, index));
         }
     }
 
     /** The log up to this index has all commands that this cluster has acknowledged to the client. */
-    long acknowledgedIndex() {
+    public long acknowledgedIndex() {
         return acknowledgedIndex.get();
     }
 

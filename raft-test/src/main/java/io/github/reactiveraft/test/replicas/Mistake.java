@@ -101,7 +101,8 @@ public final class Mistake {
                 advice.add(simple(machine)
                         + " looks at something that is neither its state nor the command nor the context,"
                         + " and differs from replica to replica: a clock, a random number, a static field, an identity"
-                        + " hashCode() or another thread.");
+                        + " hashCode() or another thread. If the test upgrades it, the new release may have changed what"
+                        + " a command does without a feature or a command version.");
             }
             return LIKELY + String.join(" Or: ", advice);
         }

@@ -86,7 +86,7 @@ final class SnapshotCheck<C, Q, R> {
         } catch (SnapshotCopier.Failure failure) {
             // A state machine for a test need not have snapshots.
             return isStrict ? Optional.of("The snapshots are wrong: " + failure.getMessage()) : Optional.empty();
-        } catch (RuntimeException | AssertionError | LinkageError thrown) {
+        } catch (RuntimeException | Error thrown) {
             if (isStrict) {
                 throw thrown;
             }

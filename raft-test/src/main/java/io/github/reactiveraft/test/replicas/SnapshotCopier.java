@@ -76,8 +76,10 @@ final class SnapshotCopier {
     /** Throws {@link Failure}. */
     static void restore(StateMachine<?, ?, ?> machine, List<ByteBuffer> chunks, Duration timeout) {
         await(
-                "restore() of a snapshot in chunks of "
-                        + chunks.stream().map(ByteBuffer::remaining).toList() + " bytes",
+                chunks.isEmpty()
+                        ? "restore() of an empty snapshot"
+                        : "restore() of a snapshot in chunks of "
+                                + chunks.stream().map(ByteBuffer::remaining).toList() + " bytes",
                 Mono.defer(() -> machine.restore(Flux.fromIterable(chunks))).thenReturn(machine),
                 timeout);
     }

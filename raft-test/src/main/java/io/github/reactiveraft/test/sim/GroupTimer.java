@@ -25,6 +25,7 @@ final class GroupTimer {
     private static final Duration FAR = Duration.ofDays(250 * 365);
 
     private final Map<NodeId, Optional<Instant>> wakeups = new HashMap<>();
+    private final Map<NodeId, Long> commitIndexes = new HashMap<>();
     private @Nullable NodeId leader;
     private boolean isLed;
     private long term;
@@ -36,8 +37,9 @@ final class GroupTimer {
     private record Reading(Instant logTime, NodeTime clock, long logNanos, long wallAheadMillis) {}
 
     void onStep(NodeId node, NodeTime clock, Event event, RaftView view) {
+        commitIndexes.put(node, view.commitIndex());
         if (view.role() != Role.LEADER || view.term() < term) {
-            onEnded(node);
+            isLed &= !node.equals(leader);
             return;
         }
         changeCount += view.term() != term || view.commitIndex() != commitIndex ? 1 : 0;
@@ -60,13 +62,15 @@ final class GroupTimer {
         changeCount++;
     }
 
-    /** This node does not lead, or not any more. */
+    /** This node has no replica any more. */
     void onEnded(NodeId node) {
+        commitIndexes.remove(node);
         isLed &= !node.equals(leader);
     }
 
-    boolean isLed() {
-        return isLed;
+    /** Whether there is a leader, and all replicas know what it has committed. */
+    boolean isSettled() {
+        return isLed && commitIndexes.values().stream().allMatch(index -> index >= commitIndex);
     }
 
     /** Grows with each election, and whenever entries are proposed, committed or applied. */

@@ -22,7 +22,7 @@ public final class IdleTime {
     /** After a change, followers and their watchers have heard of it within this time. */
     private final long quietNanos;
 
-    /** A group that has no leader or an overdue wake-up for this long has lost its majority. */
+    /** A group that has no leader, an overdue wake-up or a replica behind for this long has a lasting fault. */
     private final long timeoutNanos;
 
     /** By then, the nodes have noticed a fault that the test has just caused. */
@@ -31,15 +31,22 @@ public final class IdleTime {
     private long seenCount;
     private long changedAt;
 
-    /** Begins a wait in this cluster. */
-    public IdleTime(SimMachines cluster) {
+    /**
+     * Begins a wait in this cluster.
+     *
+     * @param simulatedFirst nothing is skipped before this time, nor before three election timeouts
+     */
+    public IdleTime(SimMachines cluster, Duration simulatedFirst) {
         RaftTiming timing = cluster.settings().get(0).timing();
         this.cluster = cluster;
         this.simulation = cluster.simulation();
         this.quietNanos = timing.heartbeat().multipliedBy(2).toNanos();
         this.timeoutNanos = timing.electionTimeoutMax().multipliedBy(15).toNanos();
         this.changedAt = simulation.nanos();
-        this.settledAt = changedAt + timing.electionTimeoutMax().multipliedBy(3).toNanos();
+        this.settledAt = changedAt
+                + Math.max(
+                        simulatedFirst.toNanos(),
+                        timing.electionTimeoutMax().multipliedBy(3).toNanos());
     }
 
     /** How much time can be skipped now; zero while something goes on or is about to. */
@@ -52,7 +59,7 @@ public final class IdleTime {
             changeCount += timer.changeCount();
             if (group.hasReplicas()) {
                 long until = timer.nanosUntilWakeup();
-                isAnyWaiting |= until <= LEAD_NANOS || !timer.isLed();
+                isAnyWaiting |= until <= LEAD_NANOS || !timer.isSettled();
                 untilWakeup = until <= LEAD_NANOS ? untilWakeup : Math.min(untilWakeup, until - LEAD_NANOS);
             }
         }
@@ -70,5 +77,7 @@ public final class IdleTime {
     public void skip(Duration duration) {
         simulation.requireOwner();
         simulation.skip(duration.toNanos());
+        // A wake-up may be near now, and gets its time again.
+        changedAt = simulation.nanos();
     }
 }

@@ -1,9 +1,11 @@
 package io.github.reactiveraft.test.sim;
 
+import io.github.reactiveraft.api.Change;
 import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.ReadToken;
+import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.session.ClusterBinding;
 import io.github.reactiveraft.api.session.ClusterPin;
 import io.github.reactiveraft.api.session.NodeReport;
@@ -12,6 +14,8 @@ import io.github.reactiveraft.test.sim.ClientCall.Question;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
@@ -35,6 +39,7 @@ final class SimClientLinks implements ClusterBinding.Nodes {
     private final RandomGenerator random;
     private final ClusterBinding binding;
     private int turn;
+    private @Nullable LongSupplier watchStart;
 
     /** @param group empty unless the nodes are hosts */
     SimClientLinks(SimNetwork network, NodeId client, List<NodeId> members, String group) {
@@ -58,6 +63,23 @@ final class SimClientLinks implements ClusterBinding.Nodes {
         if (!group.isEmpty()) {
             token.bindTo("simulated", group);
         }
+    }
+
+    /** From now on, a watch without a position begins after the index that this supplies. */
+    void beginWatchesAfter(LongSupplier index) {
+        watchStart = index;
+    }
+
+    /** What a member does for a watch that is subscribed to now. */
+    Function<ClientGateway, Flux<Change<Bytes>>> watchFromNow() {
+        if (watchStart == null) {
+            return ClientGateway::watch;
+        }
+        long fromIndex = watchStart.getAsLong() + 1;
+        // The member may have started from a snapshot that ends with later entries, which are no commands.
+        return gateway -> gateway.watch(fromIndex)
+                .switchOnFirst((first, changes) ->
+                        first.getThrowable() instanceof RaftException.Compacted ? gateway.watch() : changes);
     }
 
     ClusterBinding binding() {

@@ -1,5 +1,6 @@
 package io.github.reactiveraft.test.sim;
 
+import io.github.reactiveraft.api.Codecs;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftNode;
@@ -20,6 +21,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import reactor.core.scheduler.Scheduler;
 
 /**
  * A cluster of production nodes in virtual time. The safety rules of Raft are checked after every step. Nothing happens
@@ -348,6 +350,24 @@ public final class SimCluster<C, Q, R> extends SimMachines implements AutoClosea
         List<NodeId> ids = IntStream.of(known).mapToObj(this::id).toList();
         ClientBounds bounds = ClientBounds.defaults().withPatience(timeout);
         return SimGateway.client(machines.get(), network(), NodeId.of(name), ids, bounds);
+    }
+
+    /**
+     * Like {@link #client}, for a client that knows all members. Its {@code watch()} begins exactly after
+     * {@link #lastCommandIndex}, whichever member it reaches, and however long that takes.
+     */
+    public RaftClient<C, Q, R> clientWithExactWatches(String name, Duration timeout) {
+        Codecs<C, Q, R> codecs = machines.get();
+        Scheduler timers = simulation().scheduler();
+        SimClientLinks links =
+                new SimClientLinks(network(), NodeId.of(name), network().nodes(), "");
+        links.beginWatchesAfter(this::lastCommandIndex);
+        return SimGateway.client(codecs, links, timers, ClientBounds.defaults().withPatience(timeout));
+    }
+
+    /** The log index of the last command that any member has applied; 0 if there is none. */
+    public long lastCommandIndex() {
+        return group.lastCommandIndex();
     }
 
     /** Submits a command to a member. The member handles it when time moves. */

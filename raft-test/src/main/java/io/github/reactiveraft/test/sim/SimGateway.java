@@ -116,9 +116,10 @@ final class SimGateway implements ClientGateway, MemberReport.Source {
 
     /** Asks for commands to be executed. Their index travels with the answer. */
     private <T> Mono<T> execute(String what, Function<ClientGateway, Mono<T>> asking) {
+        long before = pin.acknowledgedIndex();
         AtomicLong index = new AtomicLong();
         return ask(what, gateway -> asking.apply(gateway).doOnNext(done -> index.set(gateway.acknowledgedIndex())))
-                .doOnNext(done -> pin.acknowledged(index.get()));
+                .doOnNext(done -> pin.acknowledged(before, index.get()));
     }
 
     @Override
@@ -169,6 +170,7 @@ final class SimGateway implements ClientGateway, MemberReport.Source {
     @Override
     public Flux<Change<Bytes>> watch() {
         return Flux.defer(() -> {
+            Function<ClientGateway, Flux<Change<Bytes>>> watch = links.watchFromNow();
             Sinks.Empty<Void> arrival = Sinks.empty();
             Mono<Void> arrived = arrival.asMono();
             watchesUnderWay.add(arrived);
@@ -180,7 +182,7 @@ final class SimGateway implements ClientGateway, MemberReport.Source {
                     .thenMany(Flux.defer(() -> listen(
                             "watch",
                             links.chooseRunning(),
-                            gateway -> gateway.watch().doFirst(release))))
+                            gateway -> watch.apply(gateway).doFirst(release))))
                     .doFinally(end -> release.run());
         });
     }

@@ -36,6 +36,7 @@ public final class SimGroup {
     private @Nullable ReplicaComparison<?, ?, ?> comparison;
     private boolean isImported;
     private long stepCount;
+    private long lastCommandIndex;
 
     /** One of the groups of hosts. The first state machine that starts is the model for the comparison. */
     SimGroup(SimNetwork network, String name) {
@@ -82,6 +83,11 @@ public final class SimGroup {
 
     LogStorage storage(NodeId node, LogStorage unobserved) {
         return new SimStorage(unobserved, node, observer);
+    }
+
+    /** The log index of the last command that any replica has applied. */
+    long lastCommandIndex() {
+        return lastCommandIndex;
     }
 
     GroupTimer timer() {
@@ -131,8 +137,10 @@ public final class SimGroup {
         if (checks.isLost(node)) {
             onEnded(node);
         }
-        ObservedStateMachine.Listener<C> listener =
-                (id, command, encoded) -> onApplied(node, observer.onApplied(node, id, encoded), command);
+        ObservedStateMachine.Listener<C> listener = (id, command, encoded) -> {
+            lastCommandIndex = Math.max(lastCommandIndex, id.index());
+            onApplied(node, observer.onApplied(node, id, encoded), command);
+        };
         Consumer<Throwable> thrown = failures.andThen(cause -> onEnded(node));
         ObservedStateMachine<C, Q, R> observed;
         if (own instanceof FileStateMachine<C, Q, R> withFiles) {

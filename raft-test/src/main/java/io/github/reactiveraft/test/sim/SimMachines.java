@@ -67,6 +67,13 @@ public abstract class SimMachines {
         return found.stream().findFirst();
     }
 
+    /** The number of the application's commands that were applied so far, in all groups. */
+    public long commandCount() {
+        return applicationGroups().stream()
+                .mapToLong(group -> group.applied().size())
+                .sum();
+    }
+
     /** The groups that run the application's state machines. */
     abstract Collection<SimGroup> applicationGroups();
 

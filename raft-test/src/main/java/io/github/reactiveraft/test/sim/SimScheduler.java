@@ -1,5 +1,6 @@
 package io.github.reactiveraft.test.sim;
 
+import io.github.reactiveraft.tables.internal.client.SkippingScheduler;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.TimeUnit;
@@ -19,7 +20,7 @@ import reactor.core.scheduler.Scheduler;
  * <p>After {@link #dispose} it refuses tasks, as Reactor asks for. When its process was killed it swallows them: nobody
  * is left there who could be told.
  */
-final class SimScheduler implements Scheduler {
+final class SimScheduler implements SkippingScheduler {
 
     private final Simulation simulation;
     private final SchedulerHost host;
@@ -79,6 +80,11 @@ final class SimScheduler implements Scheduler {
     @Override
     public long now(TimeUnit unit) {
         return unit.convert(simulation.nanosOf(queue), TimeUnit.NANOSECONDS);
+    }
+
+    @Override
+    public Scheduler withoutSkippedTime() {
+        return simulation.pollScheduler();
     }
 
     @Override

@@ -47,6 +47,7 @@ public final class Simulation {
     private int instantTaskCount;
     private boolean isRunning;
     private boolean hasExactClocks;
+    private @Nullable Scheduler polls;
     private @Nullable AssertionError failure;
     private volatile @Nullable IllegalStateException foreignCall;
 
@@ -96,6 +97,14 @@ public final class Simulation {
     public Scheduler testScheduler() {
         testQueues.add(queueCount);
         return scheduler();
+    }
+
+    /** Made at its first use, because each scheduler changes the order among later ones. */
+    Scheduler pollScheduler() {
+        if (polls == null) {
+            polls = scheduler();
+        }
+        return polls;
     }
 
     /** A new process with its own schedulers, clock and randomness. It can be killed. */

@@ -24,6 +24,7 @@ import org.slf4j.event.Level;
 import reactor.core.Exceptions;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Scheduler;
 import reactor.util.retry.Retry;
 
 /** Works for a durable consumer: takes its lease with some events, runs their effects, and acknowledges them. */
@@ -124,7 +125,9 @@ public final class ConsumerWorker<E> {
                 .next()
                 .then()
                 .onErrorResume(RaftException.class, failed -> Mono.never());
-        return Mono.firstWithSignal(event, pause());
+        Scheduler polls =
+                calls.timers instanceof SkippingScheduler skipping ? skipping.withoutSkippedTime() : calls.timers;
+        return Mono.firstWithSignal(event, Mono.delay(POLL, polls).then());
     }
 
     private Mono<Void> claim(boolean canSettle) {

@@ -32,10 +32,8 @@ final class BatchSender {
         }
         calls.onBatch(route);
         List<BatchItem> batch = items.stream().map(RequestBatcher.Item::request).toList();
-        return calls.ask(
-                        route,
-                        () -> requests.batch(batch),
-                        (target, payload) -> batchAnswer(items.size(), target, calls.acknowledged(payload)))
+        return calls.execute(
+                        route, () -> requests.batch(batch), (target, data) -> batchAnswer(items.size(), target, data))
                 .map(answer -> complete(batcher, items, answer))
                 .doOnError(failure -> batcher.deferSends(() -> items.forEach(item -> item.fail(failure))))
                 .onErrorComplete()
@@ -46,7 +44,7 @@ final class BatchSender {
 
     private Mono<Void> sendAlone(RequestBatcher.Item item) {
         ClientRequest request = ClientRequest.of(item.request());
-        return calls.ask(route, () -> requests.payload(request), (target, payload) -> calls.acknowledged(payload))
+        return calls.execute(route, () -> requests.payload(request), (target, data) -> data)
                 .doOnNext(item::succeed)
                 .doOnError(item::fail)
                 .onErrorComplete()

@@ -89,12 +89,12 @@ public final class ClientCalls implements MemberReport.Source, ClientGateway {
                 .serving(Mono.deferContextual(context ->
                         ticket != null && Batch.isBatchable(item) && !context.hasKey(TraceContext.class)
                                 ? commands.send(item)
-                                : calls.ask(
+                                : calls.execute(
                                         leaderRoute,
                                         () -> requests.payload(
                                                 new ClientRequest(Operation.SUBMIT, ticket, -1, command),
                                                 TraceMetadata.encode(context)),
-                                        (target, payload) -> calls.acknowledged(payload))));
+                                        (target, data) -> data)));
     }
 
     @Override

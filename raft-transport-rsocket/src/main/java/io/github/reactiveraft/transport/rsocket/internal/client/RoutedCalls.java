@@ -66,11 +66,16 @@ final class RoutedCalls {
         }
     }
 
-    /** The data of the answer to commands or linearizable reads. Only commands have an index, which is noted. */
-    Bytes acknowledged(Payload payload) {
-        Answer answer = answer(payload);
-        requests.pin().acknowledged(answer.index());
-        return answer.data();
+    /** Like {@link #ask}, for commands or linearizable reads. Only commands have an index, which is noted. */
+    <T> Mono<T> execute(CallRouter route, Supplier<Payload> request, BiFunction<Endpoint, Bytes, T> reader) {
+        return Mono.defer(() -> {
+            long before = requests.pin().acknowledgedIndex();
+            return ask(route, request, (target, payload) -> {
+                Answer answer = answer(payload);
+                requests.pin().acknowledged(before, answer.index());
+                return reader.apply(target, answer.data());
+            });
+        });
     }
 
     /** Counts a batch towards the warm-up, whose failures say nothing about the member. */

@@ -59,6 +59,20 @@ class AcknowledgedIndexTest {
         assertThat(firstIndexAfter(1)).isEqualTo(1);
     }
 
+    @Test
+    void watchFollowsALogThatHasBecomeShorter() {
+        gateway.bootstrap(ClusterId.of(1, 1), "n1");
+        gateway.watching(from -> Flux.range(1, 100).map(index -> new Change<>(index, Bytes.empty())));
+        RaftClient<String, String, String> client = clients.connect(TextClients.describe(peers.start("n1", gateway)));
+        for (long index : new long[] {50, 5}) {
+            gateway.acknowledged.set(index);
+            client.submit("a").block(Peers.SOON);
+        }
+
+        assertThat(client.watch().next().blockOptional(Peers.SOON).orElseThrow().index())
+                .isEqualTo(6);
+    }
+
     private long firstIndexAfter(int commandCount) {
         gateway.watching(from -> Flux.range(1, 100).map(index -> new Change<>(index, Bytes.empty())));
         RaftClient<String, String, String> client = clients.connect(TextClients.describe(peers.start("n1", gateway)));

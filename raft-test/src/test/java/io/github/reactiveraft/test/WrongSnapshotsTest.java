@@ -1,4 +1,4 @@
-package io.github.reactiveraft.test.mistakes;
+package io.github.reactiveraft.test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -10,9 +10,6 @@ import io.github.reactiveraft.api.ApplyContext;
 import io.github.reactiveraft.api.Chunks;
 import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.StateMachine;
-import io.github.reactiveraft.test.RaftCluster;
-import io.github.reactiveraft.test.RaftClusterSpec;
-import io.github.reactiveraft.test.SimulatedCluster;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -150,11 +147,11 @@ class WrongSnapshotsTest {
     }
 
     private static void run(Supplier<Numbers> machines, Consumer<RaftClusterSpec> spec) {
-        try (RaftCluster<Long, String, Long> cluster = RaftCluster.simulated(machines, spec)) {
-            assertThat(cluster.submit(5L).block()).isEqualTo(1);
-            assertThat(cluster.submit(4L).block()).isEqualTo(2);
-            cluster.check();
-        }
+        RaftClusters clusters = new RaftClusters(1, "this test");
+        RaftCluster<Long, String, Long> cluster = clusters.simulated(machines, spec);
+        assertThat(cluster.submit(5L).block()).isEqualTo(1);
+        assertThat(cluster.submit(4L).block()).isEqualTo(2);
+        clusters.checkAndClose();
     }
 
     private static void assertFound(Supplier<Numbers> machines, String words) {
