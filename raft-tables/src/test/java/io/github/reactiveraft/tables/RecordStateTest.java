@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import reactor.core.publisher.Flux;
 
 /** One replica of a {@link RecordMachine}, without a node. */
+@SuppressWarnings("SameNameButDifferent") // Releases are matched by the names of their records.
 class RecordStateTest {
 
     private static final AtomicInteger READ_COUNT = new AtomicInteger();

@@ -120,6 +120,7 @@ class WrongSnapshotsTest {
 
     private static final class Incomplete extends Numbers {
         /** Differs between any two instances, which must not hide the other field. */
+        @SuppressWarnings("UnusedVariable") // The check reads it.
         final int instance = INSTANCE_COUNT.incrementAndGet();
 
         private long largest;
@@ -136,12 +137,13 @@ class WrongSnapshotsTest {
         }
     }
 
-    private static final class WithCache extends Numbers {
-        private transient String lastQuery = "";
+    private static final class WithStatistics extends Numbers {
+        @SuppressWarnings("UnusedVariable") // The check would read it.
+        private transient int applyCount;
 
         @Override
         public Long apply(Long number, ApplyContext<Long> context) {
-            lastQuery += "?";
+            applyCount++;
             return super.apply(number, context);
         }
     }
@@ -194,7 +196,7 @@ class WrongSnapshotsTest {
     @Test
     void correctSnapshotsPassAlsoWithATransientField() {
         run(Numbers::new, RaftClusterSpec::checkSnapshots);
-        run(WithCache::new, RaftClusterSpec::checkSnapshots);
+        run(WithStatistics::new, RaftClusterSpec::checkSnapshots);
     }
 
     @Test

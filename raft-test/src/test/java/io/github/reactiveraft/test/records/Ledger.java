@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Two releases of a state machine with accounts. The second one adds to every kind of record. */
+@SuppressWarnings("SameNameButDifferent") // Releases are matched by the names of their records.
 final class Ledger {
 
     private Ledger() {}
