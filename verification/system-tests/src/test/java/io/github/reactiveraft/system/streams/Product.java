@@ -19,6 +19,8 @@ import io.github.reactiveraft.recipes.Recipes;
 import io.github.reactiveraft.tables.Command;
 import io.github.reactiveraft.tables.DurableConsumer;
 import io.github.reactiveraft.tables.Query;
+import io.github.reactiveraft.tables.RecordClient;
+import io.github.reactiveraft.tables.RecordMachine;
 import io.github.reactiveraft.tables.Service;
 import io.github.reactiveraft.tables.ServiceClient;
 import io.github.reactiveraft.tables.Table;
@@ -34,7 +36,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import reactor.core.publisher.Mono;
 
-/** A node and a host over real connections, with their clients, a service and the recipes. */
+/** A node and a host over real connections, with their clients, a service, a record machine and the recipes. */
 final class Product {
 
     static final Duration LIMIT = Duration.ofSeconds(30);
@@ -62,11 +64,21 @@ final class Product {
                     (query, view) -> view.get(TOUCHES, query.key()).orElse(0L))
             .build();
 
+    private static final RecordMachine RECORDS = RecordMachine.of(Long.class, 0L)
+            .command(Touch.class, (touch, context) -> {
+                context.emit(new Touched(touch.key()));
+                return context.index();
+            })
+            .query(Touches.class, (query, state) -> state)
+            .event(Touched.class)
+            .build();
+
     private final AtomicInteger names = new AtomicInteger();
     private final RaftClient<Long, String, Long> client;
     private final RaftHost host;
     private final HostClient hostClient;
     private final ServiceClient service;
+    private final RecordClient records;
     private final Recipes recipes;
     private final LocalReplica recipesReplica;
 
@@ -85,6 +97,7 @@ final class Product {
         host = value(HostServer.of(settings("host"))
                 .kind("tally", group -> new Tally())
                 .kind(SERVICE.name(), SERVICE::machineFor)
+                .kind("records", group -> RECORDS.machine())
                 .kind("recipes", group -> new RecipeMachine())
                 .transport(RSocketRaftTransport.listening(hostAddress))
                 .directory(directory.resolve("host"))
@@ -93,11 +106,14 @@ final class Product {
         hostClient = value(RSocketRaftClient.ofHosts("host").seeds(hostAddress).connectToHosts());
         Mono.when(
                         host.admin().createGroup(GROUP),
+                        host.admin()
+                                .createGroup(GroupSpec.of("records", "records").withReplicas(1)),
                         host.admin().createGroup(SERVICE.groupSpec().withReplicas(1)),
                         host.admin()
                                 .createGroup(GroupSpec.of("recipes", "recipes").withReplicas(1)))
                 .block(LIMIT);
         service = SERVICE.client(hostClient);
+        records = RecordClient.of(hostClient.group("records", RECORDS.machine()));
         recipes = Recipes.over(hostClient.group("recipes", new RecipeMachine()));
         serve().block(LIMIT);
         recipesReplica = host.replica("recipes").orElseThrow();
@@ -122,6 +138,7 @@ final class Product {
         all.put("host.admin", host::admin);
         all.put("hostClient", () -> hostClient);
         all.put("service", () -> service);
+        all.put("records", () -> records);
         all.put("recipes", () -> recipes);
         all.put("recipes.admin", recipes::admin);
         all.put("lock", () -> recipes.lock(newName()));
@@ -159,6 +176,7 @@ final class Product {
                 node.submit(1L),
                 client.submit(1L),
                 service.submit(new Touch("key")),
+                records.submit(new Touch("key")),
                 recipes.counter("served").add(1));
     }
 
