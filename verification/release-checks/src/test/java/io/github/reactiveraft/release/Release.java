@@ -75,13 +75,11 @@ record Release(String commit, List<String> modules) {
             assertThat(git.exitCode()).as("%s", git.errLines()).isZero();
         }
         Path jar = compile(sources);
-        run(
-                "jar",
-                "uf",
-                jar.toString(),
-                "-C",
-                sources.resolve("raft-examples/src/main/resources").toString(),
-                ".");
+        // The counter does not start without the files of its web page.
+        Stream.of("raft-examples", "raft-commands")
+                .map(module -> sources.resolve(module + "/src/main/resources"))
+                .filter(Files::isDirectory)
+                .forEach(resources -> run("jar", "uf", jar.toString(), "-C", resources.toString(), "."));
         return jar;
     }
 
