@@ -15,6 +15,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
@@ -26,8 +28,10 @@ final class ClusterRun {
     private static final Duration POLL = Duration.ofMillis(10);
     private static final Duration RETRY_PAUSE = Duration.ofMillis(50);
 
-    /** The heartbeats of this time take seconds, so a longer wait skips idle time. */
-    private static final Duration LONGEST_SIMULATED = Duration.ofHours(1);
+    private static final Logger LOG = LoggerFactory.getLogger(ClusterRun.class);
+
+    /** The heartbeats of a longer wait would take minutes of real time, so a StepVerifier skips idle time in it. */
+    private static final Duration LONGEST_SIMULATED = Duration.ofDays(1);
 
     /**
      * Such a wait begins with this much in which the timeouts of nodes and clients end, and faults have their effect.
@@ -77,11 +81,9 @@ final class ClusterRun {
 
     void advance(Duration duration) {
         if (isLong(duration)) {
-            catchUp();
-            skip(duration, newSkip());
-        } else {
-            simulate(duration);
+            LOG.warn("advance({}) simulates every heartbeat, which takes minutes; skip(..) leaves them out", duration);
         }
+        simulate(duration);
     }
 
     void skip(Duration duration) {
@@ -104,7 +106,7 @@ final class ClusterRun {
         simulate(Duration.ZERO);
     }
 
-    /** For a long wait of a test that has not asked for a skip. */
+    /** For a long wait of a StepVerifier. */
     TimeSkip newSkip() {
         return new TimeSkip(this, new IdleTime(cluster, SIMULATED_FIRST));
     }
@@ -158,9 +160,11 @@ final class ClusterRun {
         }
         beforeUse.run();
         Duration due = postponed;
-        if (!due.isZero()) {
-            postponed = Duration.ZERO;
-            advance(due);
+        postponed = Duration.ZERO;
+        if (isLong(due)) {
+            skip(due, newSkip());
+        } else if (!due.isZero()) {
+            simulate(due);
         }
     }
 

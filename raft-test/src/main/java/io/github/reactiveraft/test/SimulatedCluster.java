@@ -155,8 +155,8 @@ public abstract class SimulatedCluster {
     }
 
     /**
-     * Lets virtual time pass. Up to an hour is simulated with every heartbeat; of a longer time, only the first three
-     * minutes are, and the rest passes as in {@link #skip}.
+     * Lets virtual time pass, and simulates every heartbeat of it. An hour takes seconds of real time, so use
+     * {@link #skip} for days.
      *
      * @throws AssertionError if the run has failed
      * @throws IllegalStateException if called from inside the simulation; use a delay on {@link #scheduler()} there

@@ -13,11 +13,13 @@ import io.github.reactiveraft.tables.Table;
 import io.github.reactiveraft.tables.Update;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Scheduler;
 import reactor.test.StepVerifier;
 import reactor.test.scheduler.VirtualTimeScheduler;
 
@@ -100,8 +102,23 @@ class LongWaitTest {
     void monthWithoutIdleTimeFailsWithTheRemedy() {
         Flux.interval(Duration.ofMillis(10), cluster.scheduler()).subscribe();
 
-        assertThatThrownBy(() -> cluster.advance(Duration.ofDays(30))).hasMessageContaining("call skip(..)");
+        assertThatThrownBy(() -> cluster.skip(Duration.ofDays(30))).hasMessageContaining("call skip(..)");
         assertThat(cluster.elapsed()).isLessThan(Duration.ofHours(1));
+    }
+
+    @Test
+    void hoursOfAWaitCountForTheTimersOfNodes() {
+        Duration wait = Duration.ofMinutes(61);
+        Scheduler ofNodes = cluster.run.simulation().scheduler();
+
+        cluster.advance(wait);
+        assertThat(ofNodes.now(TimeUnit.MINUTES)).isEqualTo(61);
+        StepVerifier.withVirtualTime(() -> Mono.delay(wait).then(driving.read(new IsHeld())))
+                .thenAwait(wait)
+                .expectNext(false)
+                .verifyComplete();
+
+        assertThat(ofNodes.now(TimeUnit.MINUTES)).isEqualTo(122);
     }
 
     @Test

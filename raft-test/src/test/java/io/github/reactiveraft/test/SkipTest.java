@@ -167,7 +167,10 @@ class SkipTest {
         ClusterNode<Long, String, Long> leader = cluster.leader();
         cluster.blockIncoming(leader);
 
-        cluster.advance(DAY);
+        StepVerifier.withVirtualTime(() -> Mono.delay(WEEK).then(cluster.submit(1L)))
+                .thenAwait(WEEK)
+                .expectNext(1L)
+                .verifyComplete();
 
         assertThat(leader.isLeader()).isFalse();
     }
@@ -225,16 +228,28 @@ class SkipTest {
         RaftCluster<Long, String, Long> cluster = withDailyAlarm(clusters, spec -> {});
         Flux<Change<Long>> rings = cluster.client("c2").watch();
 
-        cluster.advance(WEEK);
         StepVerifier.create(rings.take(7)).thenAwait(WEEK).expectNextCount(7).verifyComplete();
         StepVerifier.withVirtualTime(() -> rings.elapsed().skip(1).take(6))
                 .thenAwait(WEEK.plusHours(1))
                 .thenConsumeWhile(ring -> Math.abs(ring.getT1() - DAY.toMillis()) < 200)
                 .verifyComplete();
 
-        expectPunctual(21);
-        // Each wait simulates its first three minutes.
-        assertThat(taskCount(cluster)).isLessThan(5 * FEW_TASKS);
+        expectPunctual(14);
+        // Each of the two waits simulates its first three minutes.
+        assertThat(taskCount(cluster)).isLessThan(3 * FEW_TASKS);
+    }
+
+    @Seeds(1)
+    void stepOfAVerifierSkipsHours(RaftClusters clusters) {
+        RaftCluster<Long, String, Long> cluster = withDailyAlarm(clusters, spec -> {});
+
+        StepVerifier.create(cluster.client("c2").watch(1))
+                .then(() -> cluster.skip(Duration.ofHours(13)))
+                .expectNextCount(1)
+                .thenCancel()
+                .verify();
+
+        assertThat(taskCount(cluster)).isLessThan(FEW_TASKS);
     }
 
     @Seeds(1)
