@@ -22,9 +22,19 @@ import reactor.core.publisher.Mono;
  * number is -1 if it is not known.
  *
  * @param maxLevel the highest feature level that its release and its settings allow
+ * @param problems those of a host that are not of one of its running replicas
+ * @param hasCodes false if the member, or the one that has passed its report on, runs 0.5. Then the problems are only
+ *     those of the diagnoses
  */
 public record MemberReport(
-        NodeId node, String release, int maxLevel, long freeBytes, long totalBytes, List<Replica> replicas) {
+        NodeId node,
+        String release,
+        int maxLevel,
+        long freeBytes,
+        long totalBytes,
+        List<Replica> replicas,
+        List<Problem> problems,
+        boolean hasCodes) {
 
     public static final String RELEASE = "0.6";
 
@@ -49,7 +59,8 @@ public record MemberReport(
      * One replica.
      *
      * @param level the lowest feature level that has all which is in force
-     * @param diagnosis without the failing tasks
+     * @param diagnosis for readers of 0.5; without the failing tasks
+     * @param failingTasks for those readers too
      * @param figures see {@link io.github.reactiveraft.api.StateMachine#figures}
      */
     public record Replica(
@@ -63,7 +74,8 @@ public record MemberReport(
             int understoodVersion,
             Diagnosis diagnosis,
             List<String> failingTasks,
-            SortedMap<String, Long> figures) {}
+            SortedMap<String, Long> figures,
+            List<Problem> problems) {}
 
     /** Asks a {@link Source}. Anything else, such as a host without a replica of the group, is unavailable. */
     public static Mono<List<MemberReport>> from(Object source, @Nullable NodeId through) {
@@ -74,23 +86,30 @@ public record MemberReport(
 
     /** Of a member that answers, but does not know the question. */
     public static MemberReport ofOlderRelease(NodeId node) {
-        return new MemberReport(node, "before 0.5", -1, -1, -1, List.of());
+        return new MemberReport(node, "before 0.5", -1, -1, -1, List.of(), List.of(), false);
     }
 
-    public MemberReport with(List<Replica> more) {
-        return new MemberReport(
-                node,
-                release,
-                maxLevel,
-                freeBytes,
-                totalBytes,
-                Stream.concat(replicas.stream(), more.stream()).toList());
+    /** Those of the member and of its replicas. */
+    public Stream<Problem> allProblems() {
+        return Stream.concat(
+                problems.stream(),
+                replicas.stream().flatMap(replica -> hasCodes ? replica.problems().stream() : withoutCodes(replica)));
+    }
+
+    private Stream<Problem> withoutCodes(Replica replica) {
+        Problem.Subject subject = new Problem.Subject(replica.group(), node, node);
+        return Stream.concat(
+                Problem.of(replica.diagnosis(), replica.group(), node).stream(),
+                replica.failingTasks().stream()
+                        .map(task ->
+                                Problem.of(ProblemCode.TASK_FAILING, subject, new Problem.Wording(null, task, ""))));
     }
 
     public static String encode(List<MemberReport> reports) {
         StringJoiner lines = new StringJoiner("\n");
         for (MemberReport member : reports) {
             for (Replica one : member.replicas()) {
+                one.problems().forEach(problem -> lines.add(problem.encode()));
                 lines.add(Fields.line(
                         "replica",
                         escape(one.group()),
@@ -109,13 +128,15 @@ public record MemberReport(
                                 .map(figure -> escape(figure.getKey()) + "=" + figure.getValue())
                                 .toList()));
             }
+            member.problems().forEach(problem -> lines.add(problem.encode()));
             lines.add(Fields.line(
                     "member",
                     member.node(),
                     escape(member.release()),
                     member.maxLevel(),
                     member.freeBytes(),
-                    member.totalBytes()));
+                    member.totalBytes(),
+                    member.hasCodes()));
         }
         return lines.toString();
     }
@@ -124,9 +145,12 @@ public record MemberReport(
     public static List<MemberReport> decode(String text) {
         List<MemberReport> reports = new ArrayList<>();
         List<Replica> replicas = new ArrayList<>();
+        List<Problem> problems = new ArrayList<>();
         text.lines().map(Fields::new).forEach(in -> {
             String type = in.text();
-            if (type.equals("replica")) {
+            if (type.equals(Problem.LINE)) {
+                problems.add(Problem.decode(in));
+            } else if (type.equals("replica")) {
                 replicas.add(new Replica(
                         unescape(in.text()),
                         Role.valueOf(in.text()),
@@ -138,7 +162,9 @@ public record MemberReport(
                         (int) in.number(),
                         new Diagnosis(Diagnosis.Cause.valueOf(in.text()), List.copyOf(in.hosts()), unescape(in.text())),
                         List.copyOf(in.set(Fields::unescape)),
-                        figures(in)));
+                        figures(in),
+                        List.copyOf(problems)));
+                problems.clear();
             } else if (type.equals("member")) {
                 reports.add(new MemberReport(
                         in.host(),
@@ -146,7 +172,10 @@ public record MemberReport(
                         (int) in.number(),
                         in.number(),
                         in.number(),
-                        List.copyOf(replicas)));
+                        List.copyOf(replicas),
+                        List.copyOf(problems),
+                        in.hasMore() && in.flag()));
+                problems.clear();
                 replicas.clear();
             }
         });

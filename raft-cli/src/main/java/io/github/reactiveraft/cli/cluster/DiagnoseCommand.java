@@ -3,8 +3,10 @@ package io.github.reactiveraft.cli.cluster;
 import io.github.reactiveraft.api.Diagnosis;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftClient;
+import io.github.reactiveraft.api.session.ProblemCode;
 import io.github.reactiveraft.cli.connection.ClusterReport;
 import io.github.reactiveraft.cli.connection.ConnectedCommand;
+import io.github.reactiveraft.cli.connection.ListedProblem;
 import io.github.reactiveraft.cli.report.ExitCodes;
 import io.github.reactiveraft.transport.rsocket.internal.PrintableText;
 import java.util.List;
@@ -20,11 +22,14 @@ import picocli.CommandLine.Command;
         footer = "Exit code 1: something is wrong.")
 public final class DiagnoseCommand extends ConnectedCommand {
 
+    /** @param code null if nothing is wrong */
     private record Finding(
             Diagnosis.Cause cause,
             List<String> members,
             String sentence,
-            @Nullable String clusterId) {}
+            @Nullable String clusterId,
+            @Nullable ProblemCode code,
+            List<ListedProblem> problems) {}
 
     @Override
     protected int run() {
@@ -36,7 +41,7 @@ public final class DiagnoseCommand extends ConnectedCommand {
                     "Nothing is wrong with any host or group. Hosts: "
                             + hosts.placement().hosts().size() + ", groups: "
                             + hosts.placement().groups().size());
-            return show(conclusion(await(hosts.report()), catalog.isHealthy() ? healthy : catalog), hosts.clusterId());
+            return show(await(hosts.report()), catalog.isHealthy() ? healthy : catalog, hosts.clusterId());
         });
     }
 
@@ -44,41 +49,44 @@ public final class DiagnoseCommand extends ConnectedCommand {
         Diagnosis own = await(client.admin().diagnose());
         ClusterReport report =
                 ofHosts.orElseGet(() -> reportOf(client, await(client.admin().memberStatuses())));
-        report.failures().stream()
-                .filter(problem -> own.members().stream()
-                        .noneMatch(member -> member.value().equals(problem.member())))
-                .map(ClusterReport.Problem::text)
-                .filter(text -> own.isHealthy() ? ofHosts.isPresent() : !text.contains(own.sentence()))
-                .limit(MAX_PROBLEMS)
-                .forEach(this::tell);
-        return show(own.isHealthy() ? conclusion(report, own) : own, clusterIdOf(client));
+        return show(report, own, clusterIdOf(client));
     }
 
-    private Diagnosis conclusion(ClusterReport report, Diagnosis ofOne) {
-        tellWarnings(report);
-        List<ClusterReport.Problem> problems = report.problems().stream()
-                .filter(problem -> !problem.warning() || problem.full())
-                .toList();
-        return problems.isEmpty()
-                ? ofOne
-                : new Diagnosis(
-                        ofOne.isHealthy() ? Diagnosis.Cause.UNEXPLAINED : ofOne.cause(),
-                        ofOne.isHealthy()
-                                ? Stream.ofNullable(problems.get(0).member())
-                                        .map(NodeId::of)
-                                        .toList()
-                                : ofOne.members(),
-                        PrintableText.of(problems.get(0).text())
-                                + (problems.size() == 1
-                                        ? ""
-                                        : ". And " + (problems.size() - 1) + " more: see 'raft hosts'"));
-    }
-
-    private int show(Diagnosis diagnosis, @Nullable String id) {
-        List<String> members = diagnosis.members().stream().map(NodeId::value).toList();
+    /** @param asked of the member that was asked, which names all members with the same problem in one sentence */
+    private int show(ClusterReport report, Diagnosis asked, @Nullable String id) {
+        Optional<ListedProblem> first = report.problems().stream()
+                .filter(problem ->
+                        !problem.warning() || problem.full() || problem.code().cause() == asked.cause())
+                .filter(problem -> problem.code().cause() != Diagnosis.Cause.HEALTHY)
+                .findFirst();
+        Diagnosis shown = first.filter(problem -> report.hasHosts() || !isSame(problem, asked))
+                .map(problem -> new Diagnosis(
+                        problem.code().cause(),
+                        Stream.ofNullable(problem.member()).map(NodeId::of).toList(),
+                        problem.text()))
+                .orElse(asked);
+        ProblemCode code = first.map(ListedProblem::code)
+                .orElse(
+                        shown.isHealthy()
+                                ? null
+                                : ProblemCode.named(shown.cause().name()));
+        List<String> members = shown.members().stream().map(NodeId::value).toList();
         print(
-                new Finding(diagnosis.cause(), members, diagnosis.sentence(), id),
-                withClusterId(diagnosis.sentence(), id));
-        return diagnosis.isHealthy() ? ExitCodes.DONE : ExitCodes.REFUSED;
+                new Finding(shown.cause(), members, shown.sentence(), id, code, report.problems()),
+                withClusterId(PrintableText.of(shown.sentence()), id));
+        first.ifPresent(problem -> {
+            tell("See " + problem.code() + " in docs/operate/troubleshooting.md");
+            problem.consequenceLines().forEach(this::tell);
+        });
+        ListedProblem.lines(report.problems().stream()
+                        .filter(problem -> !first.equals(Optional.of(problem)))
+                        .toList())
+                .forEach(this::tell);
+        return shown.isHealthy() ? ExitCodes.DONE : ExitCodes.REFUSED;
+    }
+
+    private static boolean isSame(ListedProblem problem, Diagnosis asked) {
+        return problem.code().cause() == asked.cause()
+                && asked.members().stream().anyMatch(member -> member.value().equals(problem.member()));
     }
 }

@@ -5,6 +5,7 @@ import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.Role;
 import io.github.reactiveraft.cli.connection.ClusterReport;
 import io.github.reactiveraft.cli.connection.ConnectedCommand;
+import io.github.reactiveraft.cli.connection.ListedProblem;
 import io.github.reactiveraft.cli.hosts.HostsCommand;
 import io.github.reactiveraft.cli.report.ExitCodes;
 import io.github.reactiveraft.cli.report.TextTable;
@@ -25,7 +26,7 @@ public final class StatusCommand extends ConnectedCommand {
             description = "Add each member's release, lag and free disk; with --json, print the whole report.")
     private boolean isWide;
 
-    private record Status(List<Row> members, @Nullable String clusterId) {}
+    private record Status(List<Row> members, @Nullable String clusterId, List<ListedProblem> problems) {}
 
     /** Has only name, address and problem if the member does not answer. */
     private record Row(
@@ -41,8 +42,9 @@ public final class StatusCommand extends ConnectedCommand {
         static Row of(MemberStatus member, ClusterReport report) {
             String node = member.node().value();
             Optional<String> told = report.failures().stream()
+                    .flatMap(ListedProblem::failures)
                     .filter(problem -> node.equals(problem.member()))
-                    .map(ClusterReport.Problem::text)
+                    .map(ListedProblem.Line::text)
                     .findFirst();
             return member.status()
                     .map(status -> new Row(
@@ -87,13 +89,9 @@ public final class StatusCommand extends ConnectedCommand {
                 row.problem()));
         String id = clusterIdOf(client);
         print(
-                isWide ? report : new Status(rows, id),
+                isWide ? report : new Status(rows, id, report.problems()),
                 withClusterId(table + (isWide ? System.lineSeparator() + report.memberTable() : ""), id));
-        report.failures().stream()
-                .filter(problem -> report.hasHosts() || problem.member() == null)
-                .limit(MAX_PROBLEMS)
-                .forEach(problem -> tell(problem.text()));
-        tellWarnings(report);
+        ListedProblem.lines(report.problems()).forEach(this::tell);
         if (rows.stream().noneMatch(row -> row.role() == Role.LEADER)) {
             tell("There is no leader: 'raft diagnose' says why");
         }

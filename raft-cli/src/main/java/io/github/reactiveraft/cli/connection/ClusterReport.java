@@ -8,7 +8,11 @@ import io.github.reactiveraft.api.Role;
 import io.github.reactiveraft.api.host.HostAdmin;
 import io.github.reactiveraft.api.host.HostStatus;
 import io.github.reactiveraft.api.host.Placement;
+import io.github.reactiveraft.api.host.internal.ClusterProblems;
 import io.github.reactiveraft.api.session.MemberReport;
+import io.github.reactiveraft.api.session.Problem;
+import io.github.reactiveraft.api.session.ProblemCode;
+import io.github.reactiveraft.api.session.Problems;
 import io.github.reactiveraft.cli.report.TextTable;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -34,14 +38,14 @@ import reactor.core.publisher.Mono;
  * group. A number is -1 if it is not known.
  *
  * @param groups with the catalog, if there is one
- * @param problems warnings last
+ * @param problems the causes; what does not serve comes first, and warnings last
  */
 public record ClusterReport(
         @Nullable String clusterId,
         boolean hasHosts,
         List<Member> members,
         List<Group> groups,
-        List<Problem> problems) {
+        List<ListedProblem> problems) {
 
     /**
      * A node or a host.
@@ -96,22 +100,6 @@ public record ClusterReport(
      */
     public record Replica(String member, @Nullable Role role, long lag, int understoodVersion, boolean holdsUpgrade) {}
 
-    /**
-     * Something that is wrong.
-     *
-     * @param member null unless one member tells it, or is its subject
-     * @param text the cause, and the next step
-     * @param warning whether it is only worth a look, and so fails no command
-     * @param full whether it warns of a quota that is used up. Only {@code diagnose} fails for that, because the
-     *     restarts that raise a quota wait for {@code status}
-     */
-    public record Problem(@Nullable String group, @Nullable String member, String text, boolean warning, boolean full) {
-
-        Problem(@Nullable String group, @Nullable String member, String text, boolean warning) {
-            this(group, member, text, warning, false);
-        }
-    }
-
     /** Asks the members. If the first one cannot give a report, because of its release, it tries the others. */
     public static Mono<ClusterReport> ask(
             RaftAdmin admin, Placement placement, @Nullable Diagnosis catalog, @Nullable String clusterId) {
@@ -130,6 +118,20 @@ public record ClusterReport(
                 .map(reports -> of(placement, catalog, reports, clusterId));
     }
 
+    /** The report of a cluster of which no seed answers, from the error of each. */
+    static ClusterReport withoutAnswer(List<String> errors) {
+        Problem cause = Problem.of(
+                ProblemCode.NO_ANSWER,
+                null,
+                null,
+                "No seed answers: check that the members run, and that --seeds has their addresses");
+        List<Problem> seeds = errors.stream()
+                .map(error -> Problem.of(ProblemCode.UNREACHABLE, null, null, error))
+                .toList();
+        return new ClusterReport(
+                null, false, List.of(), List.of(), List.of(ListedProblem.of(new Problems.Tree(cause, seeds), false)));
+    }
+
     private static boolean isOlder(Throwable failure) {
         return failure instanceof RaftException.Rejected && !(failure instanceof RaftException.Denied);
     }
@@ -145,7 +147,6 @@ public record ClusterReport(
                                 catalog == null ? placement.groups().firstKey() : replica.group(),
                                 first -> new TreeMap<>())
                         .put(node, replica)));
-        Findings findings = new Findings(placement, catalog, reports);
         List<Group> groups = new ArrayList<>();
         if (catalog != null) {
             var told = byGroup.getOrDefault(HostAdmin.CATALOG_GROUP, Map.of());
@@ -173,11 +174,24 @@ public record ClusterReport(
                                 .flatMap(Set::stream)
                                 .toList(),
                         byGroup.getOrDefault(name, Map.of()))));
-        groups.forEach(group -> findings.add(group, byGroup.getOrDefault(group.name(), Map.of())));
+        boolean hasHosts = catalog != null;
+        List<Problem> found = Stream.of(
+                        groups.stream().flatMap(group -> FigureProblems.of(group, hasHosts)),
+                        reports.values().stream().flatMap(FigureProblems::of),
+                        ClusterProblems.of(placement, catalog, reports).stream())
+                .flatMap(some -> some)
+                .toList();
         List<Member> members = placement.hosts().values().stream()
                 .map(host -> member(host, reports.get(host.id()), groups))
                 .toList();
-        return new ClusterReport(clusterId, catalog != null, members, List.copyOf(groups), findings.all());
+        return new ClusterReport(
+                clusterId,
+                hasHosts,
+                members,
+                List.copyOf(groups),
+                Problems.arrange(found).stream()
+                        .map(tree -> ListedProblem.of(tree, hasHosts))
+                        .toList());
     }
 
     private static Group group(
@@ -247,8 +261,12 @@ public record ClusterReport(
     }
 
     /** The problems that fail a command. */
-    public List<Problem> failures() {
+    public List<ListedProblem> failures() {
         return problems.stream().filter(problem -> !problem.warning()).toList();
+    }
+
+    public List<ListedProblem> warnings() {
+        return problems.stream().filter(ListedProblem::warning).toList();
     }
 
     /** What {@code --wide} adds about the members. */

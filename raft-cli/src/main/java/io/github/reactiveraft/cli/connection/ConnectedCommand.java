@@ -18,11 +18,13 @@ import io.github.reactiveraft.cli.report.ExitCodes;
 import io.github.reactiveraft.cli.report.ReportingCommand;
 import io.github.reactiveraft.cli.terminal.Terminal;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import java.util.function.ToIntBiFunction;
 import java.util.function.ToIntFunction;
@@ -30,12 +32,14 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** Connects to one group or to a whole cluster, of single nodes or of hosts, and closes the connection in the end. */
 public abstract class ConnectedCommand extends ReportingCommand {
 
-    protected static final int MAX_PROBLEMS = 10;
+    /** Each seed has had the command's whole timeout already. */
+    private static final Duration SEED_TIMEOUT = Duration.ofSeconds(3);
 
     protected static final Codecs<byte[], byte[], byte[]> ANY_BYTES =
             new AnyBytes(Codec.bytes(), Codec.bytes(), Codec.bytes());
@@ -43,6 +47,9 @@ public abstract class ConnectedCommand extends ReportingCommand {
     /** Leaves the bytes of any state machine as they are. */
     private record AnyBytes(Codec<byte[]> commandCodec, Codec<byte[]> queryCodec, Codec<byte[]> resultCodec)
             implements Codecs<byte[], byte[], byte[]> {}
+
+    /** Begins like every other failure in JSON. */
+    private record NoAnswer(String error, String message, List<ListedProblem> problems) {}
 
     private record Done(String done, @Nullable String name) {}
 
@@ -154,7 +161,7 @@ public abstract class ConnectedCommand extends ReportingCommand {
     /** A probe that has covered a whole cluster of single nodes goes on doing so when they have become hosts. */
     protected final int check(
             ToIntBiFunction<RaftClient<?, ?, ?>, Optional<ClusterReport>> one, ToIntFunction<Hosts> all) {
-        return withMainOrAll(
+        return orSeedErrors(() -> withMainOrAll(
                 hosts -> {
                     try {
                         return connected(
@@ -167,7 +174,50 @@ public abstract class ConnectedCommand extends ReportingCommand {
                     }
                 },
                 all,
-                false);
+                false));
+    }
+
+    /** For a command that reports on the cluster: if no seed answers, that is its report. */
+    protected final int orSeedErrors(IntSupplier work) {
+        try {
+            return work.getAsInt();
+        } catch (RaftException.Unavailable failure) {
+            List<ListedProblem> problems =
+                    askSeeds().blockOptional().orElseThrow(() -> failure).problems();
+            if (isJsonWanted()) {
+                print(
+                        new NoAnswer(
+                                failure.getClass().getSimpleName(),
+                                problems.get(0).text(),
+                                problems),
+                        "");
+            }
+            ListedProblem.lines(problems).forEach(this::tell);
+            return ExitCodes.NO_ANSWER;
+        }
+    }
+
+    /** Asks each seed alone. Empty if one of them answers, even with a refusal. */
+    protected final Mono<ClusterReport> askSeeds() {
+        Terminal terminal = program(Terminal.class);
+        List<String> seeds = connection.seeds(terminal);
+        return Flux.fromIterable(seeds)
+                .flatMapSequential(seed -> Mono.usingWhen(
+                                connection
+                                        .ofHosts(terminal, this::warnOnce)
+                                        .seeds(seed)
+                                        .timeout(Collections.min(List.of(timeout(), SEED_TIMEOUT)))
+                                        .connect(),
+                                client -> client.admin().diagnose(),
+                                RaftClient::close)
+                        .then(Mono.<String>empty())
+                        .onErrorResume(
+                                RaftException.Unavailable.class,
+                                failure -> Mono.just("Seed " + seed + ": " + failure.getMessage()))
+                        .onErrorComplete(RaftException.class))
+                .collectList()
+                .filter(errors -> errors.size() == seeds.size())
+                .map(ClusterReport::withoutAnswer);
     }
 
     /** The report of one group, from the statuses of its members. */
@@ -178,13 +228,7 @@ public abstract class ConnectedCommand extends ReportingCommand {
     }
 
     public final void tellWarnings(ClusterReport report) {
-        List<ClusterReport.Problem> all = report.problems().stream()
-                .filter(ClusterReport.Problem::warning)
-                .toList();
-        all.stream().limit(MAX_PROBLEMS).forEach(warning -> tell("Warning: " + warning.text()));
-        if (all.size() > MAX_PROBLEMS) {
-            tell("And " + (all.size() - MAX_PROBLEMS) + " more warnings: see 'raft ui'");
-        }
+        ListedProblem.lines(report.warnings()).forEach(this::tell);
     }
 
     /**

@@ -100,17 +100,19 @@ final class ConnectionOptions {
         return group;
     }
 
-    private <C, Q, R> RSocketRaftClient<C, Q, R> located(
-            Function<String, RSocketRaftClient<C, Q, R>> ofCluster, Terminal terminal) {
+    List<String> seeds(Terminal terminal) {
         String addresses = given(seeds.isEmpty() ? null : String.join(",", seeds), "RAFT_SEEDS", terminal)
                 .orElseThrow(() -> missing("--seeds HOST:PORT", "RAFT_SEEDS"));
-        return ofCluster
-                .apply(cluster(terminal))
-                .seeds(ValueParser.items(ValueParser.pasted(addresses)).stream()
-                        // People copy them from the --members of a node, or write them as URLs.
-                        .map(seed -> ValueParser.address(seed.replaceFirst("^[^=:]+=", "")))
-                        .toArray(String[]::new))
-                .timeout(timeout);
+        return ValueParser.items(ValueParser.pasted(addresses)).stream()
+                // People copy them from the --members of a node, or write them as URLs.
+                .map(seed -> ValueParser.address(seed.replaceFirst("^[^=:]+=", "")))
+                .toList();
+    }
+
+    private <C, Q, R> RSocketRaftClient<C, Q, R> located(
+            Function<String, RSocketRaftClient<C, Q, R>> ofCluster, Terminal terminal) {
+        String[] addresses = seeds(terminal).toArray(String[]::new);
+        return ofCluster.apply(cluster(terminal)).seeds(addresses).timeout(timeout);
     }
 
     private <C, Q, R> RSocketRaftClient<C, Q, R> secured(

@@ -4,9 +4,12 @@ import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.host.GroupSpec;
 import io.github.reactiveraft.api.host.GroupStatus;
+import io.github.reactiveraft.api.session.Problem;
+import io.github.reactiveraft.api.session.ProblemCode;
 import io.github.reactiveraft.cli.connection.ClusterReport;
 import io.github.reactiveraft.cli.connection.ConnectedCommand;
 import io.github.reactiveraft.cli.connection.Hosts;
+import io.github.reactiveraft.cli.connection.ListedProblem;
 import io.github.reactiveraft.cli.report.ExitCodes;
 import io.github.reactiveraft.cli.report.TextTable;
 import io.github.reactiveraft.cli.save.GroupsBackupCommand;
@@ -66,9 +69,14 @@ public final class GroupsCommand extends ConnectedCommand {
             List<String> preferred,
             @Nullable Long level,
             @Nullable Long diskBytes,
-            @Nullable Long lag) {
+            @Nullable Long lag,
+            @Nullable ProblemCode problemCode) {
 
-        static Row of(GroupStatus group, ClusterReport.Group numbers, String directory, @Nullable String problem) {
+        static Row of(
+                GroupStatus group,
+                ClusterReport.Group numbers,
+                String directory,
+                ListedProblem.@Nullable Line problem) {
             return new Row(
                     group.id().name(),
                     group.spec().kind(),
@@ -79,13 +87,14 @@ public final class GroupsCommand extends ConnectedCommand {
                     !group.spec().hosts().isEmpty(),
                     directory,
                     group.clusterId().map(ClusterId::toString).orElse(null),
-                    problem,
+                    problem == null ? null : problem.text(),
                     names(group.spec().learners()),
                     names(group.readyLearners()),
                     names(group.spec().preferredLeaders()),
                     ClusterReport.known(numbers.level()),
                     ClusterReport.known(numbers.diskBytes()),
-                    ClusterReport.known(numbers.lag()));
+                    ClusterReport.known(numbers.lag()),
+                    problem == null ? null : problem.code());
         }
 
         private static List<String> names(Collection<NodeId> ids) {
@@ -108,15 +117,17 @@ public final class GroupsCommand extends ConnectedCommand {
 
     @Override
     protected int run() {
-        return withAllGroups(this::list);
+        return orSeedErrors(() -> withAllGroups(this::list));
     }
 
     private int list(Hosts hosts) {
         ClusterReport report = await(hosts.report());
         Map<String, ClusterReport.Group> numbers =
                 report.groups().stream().collect(Collectors.toMap(ClusterReport.Group::name, group -> group));
-        Map<@Nullable String, String> problems = new HashMap<>();
-        report.failures().forEach(problem -> problems.putIfAbsent(problem.group(), problem.text()));
+        Map<@Nullable String, ListedProblem.Line> problems = new HashMap<>();
+        report.failures().stream()
+                .flatMap(ListedProblem::failures)
+                .forEach(problem -> problems.merge(problem.group(), problem, GroupsCommand::withOutage));
         tellWarnings(report);
         List<Row> rows = hosts.placement().groups().values().stream()
                 .filter(group -> !isFiltered || problems.containsKey(group.id().name()))
@@ -151,6 +162,14 @@ public final class GroupsCommand extends ConnectedCommand {
         }
         printRows(table);
         return rows.stream().allMatch(row -> row.problem() == null) ? ExitCodes.DONE : ExitCodes.REFUSED;
+    }
+
+    /** A group's first problem is a cause, which may not tell that the group is down. */
+    private static ListedProblem.Line withOutage(ListedProblem.Line first, ListedProblem.Line next) {
+        return first.member() != null && next.member() == null && next.severity() == Problem.Severity.OUTAGE
+                ? new ListedProblem.Line(
+                        first.code(), next.severity(), first.group(), null, first.text() + ". " + next.text())
+                : first;
     }
 
     /** Names a group, or all of its shards. */

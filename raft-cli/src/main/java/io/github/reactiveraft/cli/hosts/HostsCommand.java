@@ -6,6 +6,7 @@ import io.github.reactiveraft.api.host.Placement;
 import io.github.reactiveraft.cli.connection.ClusterReport;
 import io.github.reactiveraft.cli.connection.ConnectedCommand;
 import io.github.reactiveraft.cli.connection.Hosts;
+import io.github.reactiveraft.cli.connection.ListedProblem;
 import io.github.reactiveraft.cli.report.ExitCodes;
 import io.github.reactiveraft.cli.report.TextTable;
 import io.github.reactiveraft.examples.members.Address;
@@ -42,7 +43,8 @@ public final class HostsCommand extends ConnectedCommand {
             boolean balanced,
             boolean balancingPaused,
             List<String> problems,
-            @Nullable String clusterId) {}
+            @Nullable String clusterId,
+            List<ListedProblem> problemDetails) {}
 
     private record Row(
             String host,
@@ -80,7 +82,7 @@ public final class HostsCommand extends ConnectedCommand {
 
     @Override
     protected int run() {
-        return withAllGroups(hosts -> show(this, hosts, isWide));
+        return orSeedErrors(() -> withAllGroups(hosts -> show(this, hosts, isWide)));
     }
 
     public static int show(ConnectedCommand command, Hosts hosts, boolean isWide) {
@@ -99,17 +101,14 @@ public final class HostsCommand extends ConnectedCommand {
         ClusterReport report = await(hosts.report());
         command.tellWarnings(report);
         List<String> problems =
-                report.failures().stream().map(ClusterReport.Problem::text).toList();
+                report.failures().stream().map(ListedProblem::text).toList();
         StringJoiner text = new StringJoiner(System.lineSeparator()).add(table.toString());
         if (isWide) {
             text.add(report.memberTable().toString());
         }
         text.add("Groups: " + now.groups().size() + (now.isBalanced() ? ", balanced" : ", not balanced")
                 + (now.isBalancingPaused() ? "; balancing is paused until 'raft hosts resume'" : ""));
-        problems.stream().limit(MAX_PROBLEMS).map(PrintableText::of).forEach(text::add);
-        if (problems.size() > MAX_PROBLEMS) {
-            text.add("And " + (problems.size() - MAX_PROBLEMS) + " more: see 'raft groups --problems'");
-        }
+        ListedProblem.lines(report.failures()).stream().map(PrintableText::of).forEach(text::add);
         command.print(
                 isWide
                         ? report
@@ -119,7 +118,8 @@ public final class HostsCommand extends ConnectedCommand {
                                 now.isBalanced(),
                                 now.isBalancingPaused(),
                                 problems,
-                                hosts.clusterId()),
+                                hosts.clusterId(),
+                                report.problems()),
                 withClusterId(text.toString(), hosts.clusterId()));
         return problems.isEmpty() ? ExitCodes.DONE : ExitCodes.REFUSED;
     }

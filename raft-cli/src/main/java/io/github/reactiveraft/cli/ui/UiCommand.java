@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import reactor.core.publisher.Mono;
@@ -49,13 +50,39 @@ public final class UiCommand extends ConnectedCommand {
 
     private record Shown(String cluster, long time, ClusterReport report, List<String> upgrade) {}
 
+    private final AtomicReference<@Nullable Hosts> present = new AtomicReference<>();
+    private @Nullable DisposableServer server;
+
+    /** A mistake in the options ends the command before there is a page, but a cluster that is down does not. */
     @Override
     protected int run() {
-        return withAllGroups(hosts -> {
+        try {
+            while (true) {
+                try {
+                    return withAllGroups(hosts -> {
+                        present.set(hosts);
+                        serve();
+                        return hosts.hasCatalog() ? showForGood(hosts) : whenHosts(this::showForGood);
+                    });
+                } catch (RaftException.Unavailable silent) {
+                    present.set(null);
+                    serve();
+                }
+            }
+        } finally {
+            Optional.ofNullable(server).ifPresent(DisposableServer::dispose);
+        }
+    }
+
+    private int showForGood(Hosts hosts) {
+        present.set(hosts);
+        return await(serve().onDispose().thenReturn(ExitCodes.DONE));
+    }
+
+    private DisposableServer serve() {
+        if (server == null) {
             Map<String, PageFile> files = PageFile.of(UiCommand.class, "status.html");
-            AtomicReference<Hosts> present = new AtomicReference<>(hosts);
-            Mono<PageFile> report = reports(present);
-            DisposableServer server;
+            Mono<PageFile> report = reports();
             try {
                 server = HttpServer.create()
                         .host("127.0.0.1")
@@ -65,18 +92,10 @@ public final class UiCommand extends ConnectedCommand {
             } catch (ChannelBindException taken) {
                 throw new IllegalArgumentException("Cannot listen on port " + port + ": choose another --port", taken);
             }
-            try {
-                String url = "http://127.0.0.1:" + server.port() + "/";
-                print(Map.of("url", url), "The status page is at " + url);
-                Function<Hosts, Integer> forGood = found -> {
-                    present.set(found);
-                    return await(server.onDispose().thenReturn(ExitCodes.DONE));
-                };
-                return hosts.hasCatalog() ? forGood.apply(hosts) : whenHosts(forGood);
-            } finally {
-                server.dispose();
-            }
-        });
+            String url = "http://127.0.0.1:" + server.port() + "/";
+            print(Map.of("url", url), "The status page is at " + url);
+        }
+        return server;
     }
 
     /** Single nodes may become hosts while the page is open. */
@@ -89,15 +108,20 @@ public final class UiCommand extends ConnectedCommand {
         return exitCode.get();
     }
 
-    private Mono<PageFile> reports(AtomicReference<Hosts> present) {
+    private Mono<PageFile> reports() {
         return Mono.fromSupplier(present::get)
+                .switchIfEmpty(Mono.error(() -> new RaftException.Unavailable("The cluster has not answered yet.")))
                 .flatMap(Hosts::refreshed)
                 .flatMap(Hosts::report)
+                .onErrorResume(
+                        RaftException.Unavailable.class, silent -> askSeeds().switchIfEmpty(Mono.error(silent)))
                 .<Object>map(report -> new Shown(
                         clusterName(),
                         System.currentTimeMillis(),
                         report,
-                        Upgrade.of(report).sentences()))
+                        report.members().isEmpty()
+                                ? List.of()
+                                : Upgrade.of(report).sentences()))
                 .onErrorResume(
                         RaftException.class,
                         failure -> Mono.just(Map.of("message", String.valueOf(failure.getMessage()))))

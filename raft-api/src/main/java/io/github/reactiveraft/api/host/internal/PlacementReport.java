@@ -13,6 +13,7 @@ import io.github.reactiveraft.api.host.HostStatus;
 import io.github.reactiveraft.api.host.Placement;
 import io.github.reactiveraft.api.host.internal.compat.PlainSpecs;
 import io.github.reactiveraft.api.session.Fields;
+import io.github.reactiveraft.api.session.Problem;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -27,6 +28,7 @@ import java.util.stream.Collectors;
  *
  * @param isSettled whether it is balanced, but for groups that need an operator
  * @param mainName that of the {@link #mainGroup}, if there is one
+ * @param found the problems with their codes; empty for single nodes, and from a host of 0.5
  */
 public record PlacementReport(
         SortedMap<NodeId, HostStatus> hosts,
@@ -34,7 +36,8 @@ public record PlacementReport(
         boolean isBalanced,
         boolean isBalancingPaused,
         boolean isSettled,
-        String mainName)
+        String mainName,
+        List<Problem> found)
         implements Placement {
     public PlacementReport {
         hosts = Collections.unmodifiableSortedMap(hosts);
@@ -118,12 +121,14 @@ public record PlacementReport(
                     group.problem().map(Fields::escape));
             lines.add(plain.equals(group.spec()) ? line : Fields.line(line, group.spec(), group.readyLearners()));
         }
+        found.forEach(problem -> lines.add(problem.encode()));
         return String.join("\n", lines);
     }
 
     public static Placement decode(String text) {
         SortedMap<NodeId, HostStatus> hosts = new TreeMap<>();
         SortedMap<String, GroupStatus> groups = new TreeMap<>();
+        List<Problem> found = new ArrayList<>();
         List<Fields> lines = text.lines().map(Fields::new).toList();
         for (Fields in : lines) {
             String type = in.text();
@@ -151,6 +156,8 @@ public record PlacementReport(
                         new LeaderChange(in.number(), in.optional().map(NodeId::of)),
                         in.optional().map(Fields::unescape));
                 groups.put(group.id().name(), in.hasMore() ? withFullSpec(group, in) : group);
+            } else if (type.equals(Problem.LINE)) {
+                found.add(Problem.decode(in));
             }
         }
         Fields first = lines.get(0);
@@ -160,7 +167,8 @@ public record PlacementReport(
                 first.flag(),
                 first.flag(),
                 first.hasMore() && first.flag(),
-                first.hasMore() ? first.text() : "main");
+                first.hasMore() ? first.text() : "main",
+                found);
     }
 
     private static Group withFullSpec(Group plain, Fields in) {

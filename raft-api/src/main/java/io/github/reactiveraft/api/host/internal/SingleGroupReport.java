@@ -33,7 +33,7 @@ import java.util.stream.Stream;
 public final class SingleGroupReport {
 
     /** The causes whose members do not answer. */
-    public static final Set<Cause> SILENCE = Set.of(
+    private static final Set<Cause> SILENCE = Set.of(
             Cause.STOPPED,
             Cause.NOT_STARTED,
             Cause.UNREACHABLE,
@@ -145,7 +145,7 @@ public final class SingleGroupReport {
                 diagnosis.isHealthy() ? Optional.empty() : Optional.of("Group " + name + ": " + diagnosis.sentence()),
                 named(member -> member.isReady() && learners.contains(member.id())));
         boolean isWell = diagnosis.isHealthy() && seen.stream().allMatch(Seen::isReady);
-        return new PlacementReport(hosts, new TreeMap<>(Map.of(name, group)), isWell, false, true, name);
+        return new PlacementReport(hosts, new TreeMap<>(Map.of(name, group)), isWell, false, true, name, List.of());
     }
 
     private static String[] first(SortedSet<NodeId> ids, int count) {

@@ -8,6 +8,8 @@ import io.github.reactiveraft.api.SessionPolicy;
 import io.github.reactiveraft.api.SnapshotPolicy;
 import io.github.reactiveraft.api.host.GroupId;
 import io.github.reactiveraft.api.host.HostAdmin;
+import io.github.reactiveraft.api.session.Problem;
+import io.github.reactiveraft.api.session.ProblemCode;
 import io.github.reactiveraft.api.spi.HostTransport;
 import io.github.reactiveraft.api.spi.NodeTime;
 import io.github.reactiveraft.core.host.internal.replica.HostLevels;
@@ -111,5 +113,10 @@ public record HostParts(
                 throw new UncheckedIOException(failed.getMessage(), failed);
             }
         });
+    }
+
+    /** A problem that this host reports of itself, or of its replica of a group. */
+    Problem problem(ProblemCode code, @Nullable String group, String sentence) {
+        return Problem.of(code, new Problem.Subject(group, self(), self()), Problem.Wording.whole(sentence));
     }
 }

@@ -4,15 +4,10 @@ import io.github.reactiveraft.api.Health;
 import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.core.host.internal.catalog.Catalog;
 import io.github.reactiveraft.core.host.internal.plan.ClusterView;
-import io.github.reactiveraft.core.host.internal.plan.HostReport;
-import io.github.reactiveraft.core.host.internal.plan.Placements;
 import io.github.reactiveraft.core.host.internal.plan.StartupReadiness;
 import java.util.Optional;
-import java.util.stream.Stream;
 
-/**
- * How far a host has got since its start, and whether it is ready. On the host's loop, except where it says otherwise.
- */
+/** How far a host has got since its start. On the host's loop, except where it says otherwise. */
 final class HostReadiness {
 
     /**
@@ -93,35 +88,8 @@ final class HostReadiness {
         return view.isEveryHostUp() || loop.tick() - parts.ticks(COPY_TIMEOUTS) >= tick;
     }
 
-    /** The health of the host, given that of its replica of the catalog; from any thread. */
-    Health conclude(Health own, ClusterView view) {
-        String reason = awaited;
-        if (!own.isLive() || !reason.isEmpty()) {
-            return own.isReady() ? new Health(Health.Readiness.CATCHING_UP, true, reason) : own;
-        }
-        // Its groups serve without the catalog's leader, unless this host is cut off or was removed.
-        boolean serves = node.status().problem().isEmpty()
-                && view.reports().getOrDefault(parts.self(), HostReport.NONE).replicas().values().stream()
-                        .anyMatch(HostReport.Replica::isReady);
-        Optional<String> problem = firstProblem(view);
-        String whole = problem.map(text ->
-                        node.diagnosis().isHealthy() && own.isReady() ? text : own.reason() + ". Besides: " + text)
-                .orElse(own.reason());
-        return new Health(serves ? Health.Readiness.READY : own.readiness(), true, whole);
-    }
-
-    /** What the report of the cluster would say, as far as this host knows it. */
-    private Optional<String> firstProblem(ClusterView view) {
-        return Placements.firstProblem(view, parts.self())
-                .or(() -> replicas.allRouted().stream()
-                        .flatMap(replica -> Stream.of(replica.node().diagnosis())
-                                .filter(found -> !found.isHealthy())
-                                .map(found -> "Group " + replica.group().name() + " on " + parts.self() + ": "
-                                        + found.sentence()))
-                        .findFirst())
-                .or(() -> replicas.allRouted().stream()
-                        .flatMap(replica ->
-                                replica.heap().quotaProblem(replica.group().name()).stream())
-                        .findFirst());
+    /** What keeps this host unready after its start; from any thread. */
+    Optional<String> awaited() {
+        return Optional.of(awaited).filter(reason -> !reason.isEmpty());
     }
 }

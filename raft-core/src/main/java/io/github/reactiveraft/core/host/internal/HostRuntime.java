@@ -61,6 +61,7 @@ public final class HostRuntime implements RaftHost {
     private final CatalogSync sync;
     private final Adoption adoption;
     private final HostReadiness readiness;
+    private final HostProblems problems;
     private final SyncSchedule schedule;
     private final HostClient client;
     private final Sinks.Many<ClusterView> views = Sinks.many().replay().latest();
@@ -89,12 +90,15 @@ public final class HostRuntime implements RaftHost {
         sync = new CatalogSync(parts, loop, node, machine::catalog, found.recovered());
         adoption = new Adoption(parts, loop, replicas);
         readiness = new HostReadiness(parts, loop, node, sync, replicas);
+        problems = new HostProblems(parts, node, replicas, readiness, adoption);
         schedule = new SyncSchedule(parts, loop, replicas, readiness);
         node.control()
                 .reporter()
-                .include(() -> replicas.allRouted().stream()
-                        .map(replica -> replica.control().reporter())
-                        .toList());
+                .include(
+                        () -> replicas.allRouted().stream()
+                                .map(replica -> replica.control().reporter())
+                                .toList(),
+                        problems::own);
         client = CatalogClient.lazy(parts.transport().connector(parts.settings()));
     }
 
@@ -293,12 +297,7 @@ public final class HostRuntime implements RaftHost {
 
     @Override
     public Health health() {
-        Health own = node.health();
-        Optional<String> unadopted = adoption.awaited().filter(any -> own.isLive());
-        if (unadopted.isPresent()) {
-            return new Health(Health.Readiness.CATCHING_UP, true, unadopted.get());
-        }
-        return readiness.conclude(own, view);
+        return problems.health(view);
     }
 
     @Override

@@ -33,6 +33,9 @@ final class ReplicaSlot {
     /** Why the replica does not run, or empty. */
     String problem = "";
 
+    /** Whether that is because it had to stop, and not because a start or a deletion has failed. */
+    boolean hasStopped;
+
     /** The tick before which nothing is tried again. */
     long retryAt;
 

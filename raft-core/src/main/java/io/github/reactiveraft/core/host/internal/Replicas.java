@@ -4,9 +4,12 @@ import io.github.reactiveraft.api.RaftSettings;
 import io.github.reactiveraft.api.StorageHealth;
 import io.github.reactiveraft.api.host.GroupId;
 import io.github.reactiveraft.api.host.LocalReplica;
+import io.github.reactiveraft.api.session.Problem;
+import io.github.reactiveraft.api.session.ProblemCode;
 import io.github.reactiveraft.core.host.internal.catalog.Catalog;
 import io.github.reactiveraft.core.host.internal.catalog.CatalogGroup;
 import io.github.reactiveraft.core.host.internal.plan.HostReport;
+import io.github.reactiveraft.core.host.internal.plan.Placements;
 import io.github.reactiveraft.core.host.internal.replica.HostBudgets;
 import io.github.reactiveraft.core.host.internal.replica.HostHeaps;
 import io.github.reactiveraft.core.host.internal.replica.HostedReplica;
@@ -24,6 +27,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -61,6 +65,7 @@ final class Replicas {
     /** Those that wait for their turn to be started or closed. */
     private final Deque<ReplicaSlot> waiting = new ArrayDeque<>();
 
+    private volatile List<Problem> problems = List.of();
     private Catalog catalog = Catalog.EMPTY;
     private boolean isCurrent;
     private boolean isClosing;
@@ -103,6 +108,11 @@ final class Replicas {
     /** From any thread. */
     Collection<HostedReplica> allRouted() {
         return routes.values();
+    }
+
+    /** Those of the last {@link #report} that no running node knows; from any thread. */
+    List<Problem> problems() {
+        return problems;
     }
 
     Flux<LocalReplica> started() {
@@ -224,6 +234,7 @@ final class Replicas {
 
     private Mono<?> start(ReplicaSlot slot, CatalogGroup group) {
         slot.closedWith = null;
+        slot.hasStopped = false;
         HostedReplica replica = new HostedReplica(
                 group,
                 SerialScheduler.loop(parts.turns(), parts.loops(), parts.time()),
@@ -265,6 +276,7 @@ final class Replicas {
         slot.replica = null;
         running.remove(replica);
         routes.remove(slot.id.toString());
+        slot.hasStopped = failure != null;
         if (failure == null) {
             slot.closedWith = replica.view();
         } else {
@@ -304,24 +316,63 @@ final class Replicas {
                                 : slot.replica.report());
             }
         }
-        String problem = unknown.isEmpty()
-                ? risk()
-                : "Host " + parts.self() + " has " + unknown.size()
-                        + " directories of groups that the catalog never had, such as " + unknown.get(0)
-                        + ". They are left as they are: check that the host has the right directory, or move them out of it and restart the host";
+        List<Problem> ofHost = ofHost(unknown);
+        problems = Stream.concat(ofHost.stream(), ofSlots().stream()).toList();
         return new HostReport(
-                isCurrent ? catalog.version() : 0, isSettled && isCurrent && !isClosing, canWrite, reports, problem);
+                isCurrent ? catalog.version() : 0,
+                isSettled && isCurrent && !isClosing,
+                canWrite,
+                reports,
+                ofHost.isEmpty() ? "" : ofHost.get(0).sentence());
     }
 
-    private String risk() {
-        if (heaps.isFull()) {
-            return "Host " + parts.self()
-                    + " refuses writes that need more room, because the rows of its groups fill its heap: raise -Xmx, set store=rocksdb, add hosts, or remove rows";
+    private List<Problem> ofHost(List<GroupId> unknown) {
+        List<Problem> found = new ArrayList<>();
+        String host = "Host " + parts.self();
+        if (!unknown.isEmpty()) {
+            found.add(
+                    parts.problem(
+                            ProblemCode.UNKNOWN_DIRECTORIES,
+                            null,
+                            host + " has " + unknown.size()
+                                    + " directories of groups that the catalog never had, such as " + unknown.get(0)
+                                    + ". They are left as they are: check that the host has the right directory, or move them out of it and restart the host"));
         }
-        return parts.settings().members().size() == 1 && catalog.hosts().size() > 1
-                ? "Host " + parts.self()
-                        + " is the only initial host, so with an empty directory it would bootstrap a second cluster: set it to join"
-                : journals.problem();
+        if (heaps.isFull()) {
+            found.add(
+                    parts.problem(
+                            ProblemCode.HEAP_FULL,
+                            null,
+                            host
+                                    + " refuses writes that need more room, because the rows of its groups fill its heap: raise -Xmx, set store=rocksdb, add hosts, or remove rows"));
+        }
+        if (parts.settings().members().size() == 1 && catalog.hosts().size() > 1) {
+            found.add(
+                    parts.problem(
+                            ProblemCode.ONLY_INITIAL_HOST,
+                            null,
+                            host
+                                    + " is the only initial host, so with an empty directory it would bootstrap a second cluster: set it to join"));
+        }
+        if (!journals.problem().isEmpty()) {
+            found.add(parts.problem(ProblemCode.JOURNAL_KEPT, null, journals.problem()));
+        }
+        return found;
+    }
+
+    private List<Problem> ofSlots() {
+        List<Problem> found = new ArrayList<>();
+        for (ReplicaSlot slot : slots.values()) {
+            if (slot.replica != null) {
+                slot.replica.tellProblems((code, text) -> found.add(parts.problem(code, slot.id.name(), text)));
+            } else if (!slot.problem.isEmpty()) {
+                found.add(parts.problem(
+                        slot.hasStopped ? ProblemCode.STOPPED : ProblemCode.START_FAILED,
+                        slot.id.name(),
+                        Placements.ofReplica(catalog.group(slot.id), parts.self(), slot.problem)));
+            }
+        }
+        return found;
     }
 
     /** Completes when all replicas have ended. */

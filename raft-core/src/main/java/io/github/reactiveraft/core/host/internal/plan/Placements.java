@@ -5,6 +5,8 @@ import io.github.reactiveraft.api.host.GroupStatus;
 import io.github.reactiveraft.api.host.HostStatus;
 import io.github.reactiveraft.api.host.internal.PlacementReport;
 import io.github.reactiveraft.api.model.Member;
+import io.github.reactiveraft.api.session.Problem;
+import io.github.reactiveraft.api.session.ProblemCode;
 import io.github.reactiveraft.core.host.internal.catalog.AdoptedGroup;
 import io.github.reactiveraft.core.host.internal.catalog.CatalogGroup;
 import io.github.reactiveraft.core.host.internal.catalog.CatalogHost;
@@ -17,6 +19,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Describes a view of the cluster for operators, with what is wrong and the next step. */
@@ -51,7 +54,7 @@ public final class Placements {
                             view.members().hasVoter(id),
                             (int) replicas,
                             (int) leaders,
-                            problem(view, host)));
+                            problem(view, host).map(Problem::sentence)));
         }
         boolean isSettled = name.isEmpty() && isSettled(view);
         return new PlacementReport(
@@ -62,18 +65,16 @@ public final class Placements {
                 isSettled,
                 Optional.ofNullable(view.catalog().forClients(AdoptedGroup.FORMER_NAME))
                         .map(main -> main.id().name())
-                        .orElse(AdoptedGroup.FORMER_NAME));
+                        .orElse(AdoptedGroup.FORMER_NAME),
+                name.isEmpty() ? problems(view) : List.of());
     }
 
-    /** That of this host, or else of a group, or else of another host. */
-    public static Optional<String> firstProblem(ClusterView view, NodeId self) {
-        return problem(view, view.catalog().host(self))
-                .or(() -> view.catalog().groups().values().stream()
-                        .flatMap(group -> problem(view, group).stream())
-                        .findFirst())
-                .or(() -> view.hosts().stream()
-                        .flatMap(host -> problem(view, host).stream())
-                        .findFirst());
+    /** Of all hosts and groups. */
+    public static List<Problem> problems(ClusterView view) {
+        return Stream.concat(
+                        view.hosts().stream().flatMap(host -> problem(view, host).stream()),
+                        view.catalog().groups().values().stream().flatMap(group -> problems(view, group)))
+                .toList();
     }
 
     /** Whether the hosts have nothing left to do without an operator. */
@@ -125,19 +126,26 @@ public final class Placements {
                         .allMatch(host -> view.catalog().host(host).isActive());
     }
 
-    private static Optional<String> problem(ClusterView view, CatalogHost host) {
-        if (view.isUp(host.id()) && !view.report(host.id()).canWrite()) {
+    /** A heartbeat has no codes; the host's own report has. */
+    private static Optional<Problem> problem(ClusterView view, CatalogHost host) {
+        NodeId id = host.id();
+        if (view.isUp(id)) {
             return Optional.of(
-                    "Host " + host.id()
-                            + " gets no replicas, because its disk is full or has stalled: check the device and its free space");
-        }
-        if (view.isUp(host.id())) {
-            return Optional.of(view.report(host.id()).problem()).filter(text -> !text.isEmpty());
+                            view.report(id).canWrite()
+                                    ? view.report(id).problem()
+                                    : "Host " + id
+                                            + " gets no replicas, because its disk is full or has stalled: check the device and its free space")
+                    .filter(text -> !text.isEmpty())
+                    .map(text -> Problem.of(ProblemCode.OTHER, null, id, text));
         }
         return host.isActive()
                 ? Optional.of(
-                        "Host " + host.id()
-                                + " does not answer the host that was asked: if it runs, check the network; else start it, also with an empty directory if its disk is lost; drain it if it is gone for good")
+                        Problem.of(
+                                ProblemCode.UNREACHABLE,
+                                null,
+                                id,
+                                "Host " + id
+                                        + " does not answer the host that was asked: if it runs, check the network; else start it, also with an empty directory if its disk is lost; drain it if it is gone for good"))
                 : Optional.empty();
     }
 
@@ -164,9 +172,30 @@ public final class Placements {
         return Collections.unmodifiableSortedSet(ready);
     }
 
+    /** The first one. */
     public static Optional<String> problem(ClusterView view, CatalogGroup group) {
-        return Optional.ofNullable(predicate(view, group))
-                .map(text -> "Group " + group.id().name() + text);
+        return problems(view, group).findFirst().map(Problem::sentence);
+    }
+
+    /** Completes what a host says of its replica. */
+    public static String ofReplica(@Nullable CatalogGroup group, NodeId host, String problem) {
+        return group == null || group.isHeldBy(host)
+                ? problem
+                : problem + ". It has moved away, so a restart of the group deletes that replica";
+    }
+
+    private static Stream<Problem> problems(ClusterView view, CatalogGroup group) {
+        String name = group.id().name();
+        Stream<Problem> ofReplicas = view.reports().keySet().stream()
+                .filter(host -> !view.replica(group, host).problem().isEmpty())
+                .map(host -> Problem.of(
+                        view.runs(host, group.id()) ? ProblemCode.OTHER : ProblemCode.STOPPED,
+                        name,
+                        host,
+                        "Group " + name + " on " + host + ": "
+                                + ofReplica(
+                                        group, host, view.replica(group, host).problem())));
+        return Stream.concat(ofReplicas, Stream.ofNullable(ofWholeGroup(view, group)));
     }
 
     /** Balancing spreads a group over the zones, but not while it is paused or waits for a host. */
@@ -195,43 +224,58 @@ public final class Placements {
                 .orElse(null);
     }
 
-    private static @Nullable String predicate(ClusterView view, CatalogGroup group) {
-        for (NodeId host : view.reports().keySet()) {
-            String problem = view.replica(group, host).problem();
-            if (!problem.isEmpty()) {
-                return " on " + host + ": " + problem
-                        + (group.isHeldBy(host)
-                                ? ""
-                                : ". It has moved away, so a restart of the group deletes that replica");
-            }
-        }
-        if (group.isDeleted()) {
-            return " is being deleted, and waits for " + CatalogPlanner.undeleted(view, group)
-                    + ": start those that are down, or drain them if they are gone for good";
-        }
-        if (group.clusterId().isEmpty()) {
-            return " is being created: a majority of its " + view.catalog().voterCount(group.spec())
-                    + " hosts must be up";
-        }
-        if (view.hasLeader(group)) {
-            return lacksHosts(view, group) && !group.assignment().isMoving()
-                    ? " has " + group.target().size() + " of its "
-                            + view.catalog().voterCount(group.spec())
-                            + " replicas: start or add hosts that know the kind "
-                            + group.spec().kind()
-                    : zoneRisk(view, group);
-        }
+    private static @Nullable Problem ofWholeGroup(ClusterView view, CatalogGroup group) {
         List<NodeId> down = group.assignment().holders().stream()
                 .filter(host -> !view.isUp(host))
                 .toList();
-        if (down.isEmpty() && hasLostMajority(view, group)) {
-            return " has lost its majority, because its replicas on " + empty(view, group)
-                    + " are empty: bring their directories back, or see docs/operate/hosts.md";
+        int wanted = view.catalog().voterCount(group.spec());
+        if (group.isDeleted()) {
+            Collection<NodeId> awaited = CatalogPlanner.undeleted(view, group);
+            return about(
+                            group,
+                            ProblemCode.DELETING,
+                            " is being deleted, and waits for " + awaited
+                                    + ": start those that are down, or drain them if they are gone for good")
+                    .suspecting(awaited);
         }
-        return " has no leader: "
-                + (down.isEmpty()
-                        ? "if that lasts, run raft diagnose --group "
-                                + group.id().name()
-                        : "start " + down);
+        if (group.clusterId().isEmpty()) {
+            return about(
+                            group,
+                            ProblemCode.CREATING,
+                            " is being created: a majority of its " + wanted + " hosts must be up")
+                    .suspecting(group.target());
+        }
+        if (view.hasLeader(group)
+                && lacksHosts(view, group)
+                && !group.assignment().isMoving()) {
+            return about(
+                    group,
+                    ProblemCode.TOO_FEW_REPLICAS,
+                    " has " + group.target().size() + " of its " + wanted
+                            + " replicas: start or add hosts that know the kind "
+                            + group.spec().kind());
+        }
+        if (view.hasLeader(group)) {
+            String risk = zoneRisk(view, group);
+            return risk == null ? null : about(group, ProblemCode.ZONE_MAJORITY, risk);
+        }
+        if (down.isEmpty() && hasLostMajority(view, group)) {
+            return about(
+                            group,
+                            ProblemCode.MAJORITY_LOST,
+                            " has lost its majority, because its replicas on " + empty(view, group)
+                                    + " are empty: bring their directories back, or see docs/operate/hosts.md")
+                    .suspecting(empty(view, group));
+        }
+        String remedy = down.isEmpty()
+                ? "if that lasts, run raft diagnose --group " + group.id().name()
+                : "start " + down;
+        return about(group, ProblemCode.NO_LEADER, " has no leader: " + remedy)
+                .with(Problem.Severity.OUTAGE)
+                .suspecting(group.assignment().voters());
+    }
+
+    private static Problem about(CatalogGroup group, ProblemCode code, String predicate) {
+        return Problem.of(code, group.id().name(), null, "Group " + group.id().name() + predicate);
     }
 }

@@ -11,6 +11,7 @@ import io.github.reactiveraft.api.Role;
 import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.api.host.GroupId;
 import io.github.reactiveraft.api.host.LocalReplica;
+import io.github.reactiveraft.api.session.ProblemCode;
 import io.github.reactiveraft.api.spi.HostTransport;
 import io.github.reactiveraft.api.spi.NodeTime;
 import io.github.reactiveraft.core.host.internal.catalog.CatalogGroup;
@@ -30,6 +31,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
@@ -38,6 +40,9 @@ import reactor.core.scheduler.Scheduler;
  * One start of a replica, and what it shares with the others. Used on the host's loop, except as a {@link GroupHost}.
  */
 public final class HostedReplica implements LocalReplica, GroupHost {
+    private static final String STUCK =
+            "its tasks do not run, because a state machine blocks or the host is overloaded: look at the threads raft-groups in a thread dump";
+
     /** Background work counts for so many heartbeat intervals, because it pauses between its chunks. */
     private static final int BACKGROUND_TICKS = 10;
 
@@ -167,8 +172,7 @@ public final class HostedReplica implements LocalReplica, GroupHost {
         RaftStatus status = node().status();
         String problem = "";
         if (idle.isStuck()) {
-            problem =
-                    "its tasks do not run, because a state machine blocks or the host is overloaded: look at the threads raft-groups in a thread dump";
+            problem = STUCK;
         } else if (!status.storage().isWritable()) {
             problem = "its disk is " + status.storage() + ": check the device and its free space";
         } else if (status.leader().filter(oneWay::cannotCall).isPresent()) {
@@ -184,7 +188,7 @@ public final class HostedReplica implements LocalReplica, GroupHost {
                     "its state machine is blocked or far behind: look at the threads raft-state in a thread dump, and transfer the leadership if it leads";
         }
         boolean isReady =
-                problem.isEmpty() && (idle.isIdle() || control().isReady().getAsBoolean());
+                problem.isEmpty() && (idle.isIdle() || control().diagnosis().isReady());
         HostReport.State unready =
                 isReady || view().binding().isBound() ? HostReport.State.RUNNING : HostReport.State.EMPTY;
         boolean leads = status.role() == Role.LEADER;
@@ -196,6 +200,16 @@ public final class HostedReplica implements LocalReplica, GroupHost {
                 leads ? status.term() : 0,
                 isReady ? HostReport.State.READY : unready,
                 problem.isEmpty() && leads ? moveRefusal : problem);
+    }
+
+    /** Tells what is wrong with the replica that its node cannot know. */
+    public void tellProblems(BiConsumer<ProblemCode, String> listener) {
+        if (idle.isStuck()) {
+            listener.accept(ProblemCode.PROCESS_STALLED, STUCK);
+        }
+        if (!moveRefusal.isEmpty() && node().status().role() == Role.LEADER) {
+            listener.accept(ProblemCode.MOVE_REFUSED, moveRefusal);
+        }
     }
 
     /**

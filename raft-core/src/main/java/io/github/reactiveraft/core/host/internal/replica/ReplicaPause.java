@@ -179,7 +179,7 @@ final class ReplicaPause implements StepObserver {
 
     /** The health of a replica does not change while it is idle, so it must be ready before. */
     private void pauseAt(IdleBeat at) {
-        if (node().control().isReady().getAsBoolean()) {
+        if (node().control().diagnosis().isReady()) {
             pausedEpoch = view().epoch();
             pausedRound = view().readRound();
             idleAt = at;

@@ -2,6 +2,8 @@ package io.github.reactiveraft.core.runtime.internal.compat;
 
 import static reactor.core.publisher.Sinks.EmitFailureHandler.FAIL_FAST;
 
+import io.github.reactiveraft.api.Diagnosis;
+import io.github.reactiveraft.api.Diagnosis.Cause;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.model.Membership;
@@ -26,6 +28,9 @@ import io.github.reactiveraft.core.runtime.internal.loop.StatusPublisher;
 import io.github.reactiveraft.core.runtime.internal.peer.PeerClient;
 import io.github.reactiveraft.core.runtime.internal.peer.PeerClients;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -195,18 +200,20 @@ public final class LegacyIdentityChecks {
         return new LegacyMemberCheck(group, loop, peers, founding);
     }
 
-    /** Why a wrong list of members keeps the node from serving; null if none does. From any thread. */
-    public @Nullable RaftException wrongMembers() {
-        return isActive ? founding.problem() : null;
+    /** What keeps the node from serving, or the other members from counting it. From any thread. */
+    public List<Diagnosis> diagnoses() {
+        return isActive
+                ? Stream.of(
+                                diagnosis(Cause.REMOVED, removal.problem()),
+                                diagnosis(Cause.DIFFERENT_MEMBERS, founding.problem()),
+                                diagnosis(Cause.DATA_LOST, lostData.problem()))
+                        .flatMap(Optional::stream)
+                        .toList()
+                : List.of();
     }
 
-    /** Why members do not count this node; null if they do. From any thread. */
-    public @Nullable RaftException lostData() {
-        return isActive ? lostData.problem() : null;
-    }
-
-    /** What to do because this node was removed; null if it was not. From any thread. */
-    public @Nullable RaftException removal() {
-        return isActive ? removal.problem() : null;
+    private static Optional<Diagnosis> diagnosis(Cause cause, @Nullable RaftException problem) {
+        return Optional.ofNullable(problem)
+                .map(found -> new Diagnosis(cause, List.of(), String.valueOf(found.getMessage())));
     }
 }

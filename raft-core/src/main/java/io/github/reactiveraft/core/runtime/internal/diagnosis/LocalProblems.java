@@ -1,72 +1,213 @@
 package io.github.reactiveraft.core.runtime.internal.diagnosis;
 
-import io.github.reactiveraft.api.Diagnosis.Cause;
-import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.Diagnosis;
+import io.github.reactiveraft.api.Health.Readiness;
+import io.github.reactiveraft.api.LeaderExecution;
+import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.StorageHealth;
+import io.github.reactiveraft.api.session.Problem;
+import io.github.reactiveraft.api.session.ProblemCode;
+import io.github.reactiveraft.api.spi.StorageException;
+import io.github.reactiveraft.core.protocol.RaftView;
+import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
+import io.github.reactiveraft.core.runtime.internal.monitor.NodeHealth;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
-/** Names what is wrong with this node itself. */
-final class LocalProblems {
+/** Finds what is wrong with this node itself, and what that means for its probes. For any thread. */
+public final class LocalProblems {
 
-    private static final String ITSELF = "it";
+    /** Longer than pauses that end by themselves, because a restart costs more than they do. */
+    private static final Duration DEAD_AFTER = Duration.ofSeconds(30);
 
-    private final NodeId self;
-    private final List<MemberProblem> found = new ArrayList<>();
+    private final GroupContext group;
+    private final NodeHealth health;
+    private final Sources sources;
+    private final LoopDelayMonitor pulse;
 
-    private LocalProblems(NodeId self) {
-        this.self = self;
+    /**
+     * What other parts have found out.
+     *
+     * @param identity why the node does not serve as a member; null if nothing is known against it
+     * @param withoutId the same for a cluster without an id
+     */
+    public record Sources(
+            Supplier<@Nullable Diagnosis> identity,
+            Supplier<List<Diagnosis>> withoutId,
+            Supplier<@Nullable String> wrongClock,
+            BooleanSupplier isRollingBack,
+            Optional<LeaderExecution> execution) {}
+
+    public LocalProblems(GroupContext group, NodeHealth health, Sources sources) {
+        this.group = group;
+        this.health = health;
+        this.sources = sources;
+        this.pulse = new LoopDelayMonitor(group);
     }
 
-    /** All that is known, the most important first. */
-    static List<MemberProblem> of(NodeFacts facts) {
-        LocalProblems problems = new LocalProblems(facts.status().node());
-        problems.find(facts);
-        return problems.found;
+    LoopDelayMonitor pulse() {
+        return pulse;
     }
 
-    private void find(NodeFacts facts) {
-        Duration blocked = facts.blocked();
+    Readiness byQuorum(RaftView view) {
+        return health.byQuorum(view);
+    }
+
+    boolean hasIdentityProblem() {
+        return sources.identity().get() != null;
+    }
+
+    static Problem ended(NodeFacts facts) {
+        RaftException end = facts.status().problem().orElseThrow();
+        Problem problem = end.getCause() instanceof StorageException storage
+                        && storage.reason() == StorageException.Reason.SUPERSEDED
+                ? facts.own(
+                        ProblemCode.DATA_OUTDATED,
+                        facts.self() + " stopped because of outdated data: start it in the directory that it had last,"
+                                + " or, if that is lost, with an empty one, and add it again")
+                : facts.own(
+                        ProblemCode.STOPPED,
+                        end instanceof RaftException.Closed
+                                ? facts.self() + " was closed: start it again"
+                                : String.valueOf(end.getMessage()));
+        return problem.withProbes(Readiness.STOPPED, false);
+    }
+
+    /**
+     * Whether the node is no full member, so that what it sees of the others may be outdated. One that has only lost
+     * its data still looks at them: if they are just down, nobody may need that data.
+     */
+    boolean isOutsider(RaftView view) {
+        Diagnosis identity = sources.identity().get();
+        return !view.membership().hasMember(group.self())
+                || (identity != null && identity.cause() != Diagnosis.Cause.DATA_LOST)
+                || sources.withoutId().get().stream().anyMatch(found -> found.cause() == Diagnosis.Cause.REMOVED);
+    }
+
+    /** All that can make the node unready, except the lack of a leader. Hosts ask for this often. */
+    List<Problem> ofReadiness(NodeFacts facts, RaftView view) {
+        List<Problem> found = new ArrayList<>();
+        addIdentity(facts, view, found);
+        addProcess(facts, found);
+        addDisk(facts, found);
+        if (facts.byQuorum() == Readiness.READY) {
+            addProgress(facts, view, found);
+        }
+        return found;
+    }
+
+    private void addIdentity(NodeFacts facts, RaftView view, List<Problem> found) {
+        List<Diagnosis> all = new ArrayList<>(sources.withoutId().get());
+        Optional.ofNullable(sources.identity().get()).ifPresent(identity -> all.add(0, identity));
+        boolean isMember = view.membership().hasMember(group.self());
+        Optional<RaftException> refusal = facts.status().problem();
+        if (all.isEmpty() && (!isMember || refusal.isPresent())) {
+            all.add(new Diagnosis(
+                    isMember ? Diagnosis.Cause.UNEXPLAINED : Diagnosis.Cause.NOT_ADDED,
+                    List.of(),
+                    refusal.map(Throwable::getMessage)
+                            .orElse(group.self() + " waits to be added to the cluster: add it with"
+                                    + " 'raft members --add' or changeMembers")));
+        }
+        for (Diagnosis one : all) {
+            boolean isLeftOut = !isMember
+                    && facts.byQuorum() == Readiness.READY
+                    && health.isRecent(view)
+                    && one.cause() != Diagnosis.Cause.CHANGING_MEMBERS;
+            Readiness readiness = refusal.isPresent() || isLeftOut ? Readiness.DEGRADED : facts.byQuorum();
+            Problem.of(one, facts.group(), group.self())
+                    .forEach(problem -> found.add(problem.withProbes(readiness, true)));
+        }
+    }
+
+    private void addProcess(NodeFacts facts, List<Problem> found) {
+        Duration blocked = pulse.blocked();
+        Duration stall = pulse.recentStall();
         if (blocked != null) {
-            add(
-                    Cause.PROCESS_STALLED,
-                    "has done nothing for " + DiagnosisPhrases.duration(blocked),
-                    "look in a thread dump for a state machine or a subscriber that blocks its thread");
-        }
-        StorageHealth storage = facts.status().storage();
-        if (storage == StorageHealth.FULL) {
-            add(Cause.DISK_FULL, "has a full disk, or no file descriptors left", "free some space on %s");
-        } else if (storage == StorageHealth.STALLED) {
-            add(
-                    Cause.DISK_STALLED,
-                    "has a disk that finishes no writes",
-                    "check the device of %s, and what else uses it");
-        }
-        if (storage == StorageHealth.DAMAGED) {
-            add(
-                    Cause.LOG_DAMAGED,
-                    "lost entries by damage, which nobody has sent again yet",
-                    "keep all members running, and check the disk of %s; if all run and none leads, see 'Damaged data' in docs/operate/troubleshooting.md");
-        }
-        Duration stall = facts.stall();
-        if (stall != null && blocked == null) {
-            add(
-                    Cause.STALLED_LATELY,
+            boolean isLong = blocked.compareTo(group.timing().electionTimeoutMax()) > 0;
+            found.add(facts.own(
+                            ProblemCode.PROCESS_STALLED,
+                            "has done nothing for " + DiagnosisPhrases.duration(blocked),
+                            "look in a thread dump for a state machine or a subscriber that blocks its thread")
+                    .withProbes(isLong ? Readiness.DEGRADED : Readiness.READY, blocked.compareTo(DEAD_AFTER) < 0));
+        } else if (stall != null) {
+            found.add(facts.own(
+                    ProblemCode.STALLED_LATELY,
                     "was paused for " + DiagnosisPhrases.duration(stall) + " a moment ago",
-                    "look at garbage collection, memory and processors, and for code that blocks its thread");
-        }
-        Duration delay = facts.machineDelay();
-        // It keeps nobody from electing a leader.
-        if (delay != null && facts.hasLeader()) {
-            add(
-                    Cause.OVERLOADED,
-                    "has a state machine that is " + DiagnosisPhrases.duration(delay) + " behind",
-                    "look in a thread dump of %s at the threads raft-state and raft-query, or send less");
+                    "look at garbage collection, memory and processors, and for code that blocks its thread"));
         }
     }
 
-    private void add(Cause cause, String predicate, String remedy) {
-        found.add(new MemberProblem(cause, self, ITSELF, predicate, remedy));
+    static void addDisk(NodeFacts facts, List<Problem> found) {
+        StorageHealth storage = facts.status().storage();
+        Problem problem = switch (storage) {
+            case FULL ->
+                facts.own(
+                        ProblemCode.DISK_FULL, "has a full disk, or no file descriptors left", "free some space on %s");
+            case STALLED ->
+                facts.own(
+                        ProblemCode.DISK_STALLED,
+                        "has a disk that finishes no writes",
+                        "check the device of %s, and what else uses it");
+            case DAMAGED ->
+                facts.own(
+                        ProblemCode.LOG_DAMAGED,
+                        "lost entries by damage, which nobody has sent again yet",
+                        "keep all members running, and check the disk of %s; if all run and none leads, see 'Damaged data' in docs/operate/troubleshooting.md");
+            default -> null;
+        };
+        if (problem != null) {
+            found.add(problem.withProbes(Readiness.DEGRADED, true));
+        }
+    }
+
+    /** None of these keeps anybody from electing a leader. */
+    private void addProgress(NodeFacts facts, RaftView view, List<Problem> found) {
+        boolean isRecent = health.isRecent(view);
+        if (group.isMachineBehind()) {
+            found.add(facts.own(
+                            ProblemCode.OVERLOADED,
+                            "has a state machine that is "
+                                    + DiagnosisPhrases.duration(group.threads().delay()) + " behind",
+                            "look in a thread dump of %s at the threads raft-state and raft-query, or send less")
+                    .withProbes(isRecent && group.isMachineStalled() ? Readiness.DEGRADED : Readiness.READY, true));
+        }
+        long lag = health.applyLag();
+        boolean isAdmitted = health.isAdmitted(view);
+        String state = null;
+        if (!isRecent) {
+            state = lag == 0 ? " waits to learn what is committed" : " is behind, with entries to apply: " + lag;
+        } else if (!isAdmitted) {
+            state = " has the log, but does not count towards the quorum yet: the members are being changed";
+        } else if (sources.isRollingBack().getAsBoolean()) {
+            state = " tells the leader that its release was rolled back";
+        }
+        if (state != null) {
+            ProblemCode code = !isRecent && lag > 0 && isAdmitted ? ProblemCode.BEHIND : ProblemCode.CATCHING_UP;
+            found.add(facts.own(code, group.self() + state).withProbes(Readiness.CATCHING_UP, true));
+        }
+    }
+
+    /** What goes wrong while the node serves. */
+    List<Problem> inBackground(NodeFacts facts) {
+        List<Problem> found = new ArrayList<>();
+        group.failing()
+                .problems()
+                .forEach(task -> found.add(facts.own(task.code(), group.self() + " " + task.predicate())));
+        group.heap().quotaProblem(facts.group()).ifPresent(text -> found.add(facts.own(ProblemCode.QUOTA_FULL, text)));
+        sources.execution()
+                .flatMap(LeaderExecution::restartReason)
+                .ifPresent(text ->
+                        found.add(facts.own(ProblemCode.HANDLER_DISABLED, text).withProbes(Readiness.READY, false)));
+        String wrongClock = sources.wrongClock().get();
+        if (wrongClock != null && facts.hasLeader()) {
+            found.add(facts.own(ProblemCode.CLOCK, facts.situation() + ", but " + wrongClock));
+        }
+        return found;
     }
 }

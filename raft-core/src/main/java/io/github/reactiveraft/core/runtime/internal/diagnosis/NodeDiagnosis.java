@@ -2,26 +2,30 @@ package io.github.reactiveraft.core.runtime.internal.diagnosis;
 
 import io.github.reactiveraft.api.ClusterIdentity;
 import io.github.reactiveraft.api.Diagnosis;
+import io.github.reactiveraft.api.Health.Readiness;
 import io.github.reactiveraft.api.NodeId;
-import io.github.reactiveraft.api.RaftException;
-import io.github.reactiveraft.api.RaftStatus;
 import io.github.reactiveraft.api.Role;
 import io.github.reactiveraft.api.model.RaftRequest.GetStatus;
 import io.github.reactiveraft.api.model.RaftResponse.Refused;
 import io.github.reactiveraft.api.model.Sender;
+import io.github.reactiveraft.api.session.Problem;
+import io.github.reactiveraft.api.session.ProblemCode;
 import io.github.reactiveraft.api.spi.RaftTransport;
 import io.github.reactiveraft.core.protocol.BootstrapRules;
 import io.github.reactiveraft.core.protocol.LatestHandshakes;
 import io.github.reactiveraft.core.protocol.Quorum;
 import io.github.reactiveraft.core.protocol.RaftView;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
+import io.github.reactiveraft.core.runtime.internal.loop.RaftLoop;
+import io.github.reactiveraft.core.runtime.internal.loop.StatusPublisher;
 import io.github.reactiveraft.core.runtime.internal.peer.PeerClient;
+import io.github.reactiveraft.core.runtime.internal.peer.PeerClients;
 import io.github.reactiveraft.core.runtime.internal.peer.PeerFacts;
 import io.github.reactiveraft.core.runtime.internal.peer.PeerMismatch;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,8 +33,8 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /**
- * Tells why this node has no leader, or what else is wrong. Without a leader it also logs that: soon, whenever the
- * cause changes, and once a minute. So no other part needs to log that members cannot be reached.
+ * Collects the problems of this node. Without a leader it also logs why: soon, whenever the cause changes, and once a
+ * minute. So no other part needs to log that members cannot be reached.
  */
 public final class NodeDiagnosis {
 
@@ -46,120 +50,115 @@ public final class NodeDiagnosis {
 
     private final GroupContext group;
     private final RaftTransport transport;
-    private final Supplier<List<PeerClient>> peers;
-    private final Supplier<RaftView> views;
+    private final PeerClients peers;
+    private final RaftLoop loop;
+    private final StatusPublisher publisher;
     private final InboundRequestTracker contacts;
-    private final Problems problems;
-    private final LoopDelayMonitor pulse;
+    private final LocalProblems local;
     private @Nullable Diagnosis reported;
     private long reportedAt;
-
-    /** What other parts have found out; supplied on any thread. */
-    public record Problems(
-            Supplier<RaftStatus> status,
-            Supplier<@Nullable Diagnosis> identity,
-            Supplier<@Nullable RaftException> wrongMembers,
-            Supplier<@Nullable RaftException> lostData,
-            Supplier<@Nullable String> wrongClock,
-            Supplier<@Nullable RaftException> removal) {}
 
     public NodeDiagnosis(
             GroupContext group,
             RaftTransport transport,
-            Supplier<List<PeerClient>> peers,
-            Supplier<RaftView> views,
+            PeerClients peers,
+            RaftLoop loop,
+            StatusPublisher publisher,
             InboundRequestTracker contacts,
-            Problems problems) {
+            LocalProblems local) {
         this.group = group;
         this.transport = transport;
         this.peers = peers;
-        this.views = views;
+        this.loop = loop;
+        this.publisher = publisher;
         this.contacts = contacts;
-        this.problems = problems;
-        this.pulse = new LoopDelayMonitor(group);
+        this.local = local;
         group.failing().monitor(transport::problem);
     }
 
     /** From any thread; never blocks. */
     public Diagnosis diagnose() {
-        RaftStatus status = problems.status().get();
-        Diagnosis found = diagnose(status);
-        List<String> failing = status.hasEnded() ? List.of() : group.failing().problems();
-        if (failing.isEmpty()) {
-            return found;
-        }
-        String sentence = group.self() + " " + String.join(". It also ", failing);
-        return found.isHealthy()
-                ? new Diagnosis(Diagnosis.Cause.UNEXPLAINED, List.of(group.self()), sentence)
-                : new Diagnosis(found.cause(), found.members(), found.sentence() + ". Besides, " + sentence);
+        return problems().diagnosis();
     }
 
-    /** Without the failing tasks. */
-    public Diagnosis diagnose(RaftStatus status) {
-        Diagnosis identity = status.hasEnded() ? null : problems.identity().get();
-        if (identity == null) {
-            NodeFacts facts = facts(status, message(problems.lostData().get()));
-            Diagnosis diagnosis = DiagnosisRules.diagnose(facts);
-            Diagnosis successor = !facts.hasLeader() && diagnosis.cause() == Diagnosis.Cause.UNREACHABLE
-                    ? successor(views.get(), diagnosis.members())
-                    : null;
-            return successor != null ? successor : diagnosis;
+    /** From any thread; never blocks. */
+    public NodeProblems problems() {
+        RaftView view = loop.view();
+        NodeFacts facts = facts(view);
+        if (facts.status().hasEnded()) {
+            return new NodeProblems(facts, List.of(LocalProblems.ended(facts)));
         }
-        // Members that are only down come first: with them, nobody may need the lost data.
-        boolean isWeighed = identity.cause() == Diagnosis.Cause.DATA_LOST
-                && views.get().membership().hasMember(group.self());
-        return isWeighed ? DiagnosisRules.diagnose(facts(status, identity.sentence())) : identity;
+        List<Problem> all = ofReadiness(facts, view);
+        all.addAll(local.inBackground(facts));
+        if (local.isOutsider(view) && all.stream().anyMatch(Problem::affectsProbes)) {
+            return new NodeProblems(facts, all);
+        }
+        List<MemberFacts> members =
+                peers.members().stream().map(peer -> member(peer, view)).toList();
+        NodeProblems found =
+                new NodeProblems(facts, DiagnosisRules.complete(facts, all, members, contacts.lateInterval()));
+        return facts.hasLeader() ? found : withSuccessor(found, facts, view);
+    }
+
+    /** Whether the health of {@link #problems} is ready, without the cost of looking at the other members. */
+    public boolean isReady() {
+        RaftView view = loop.view();
+        NodeFacts facts = facts(view);
+        return facts.byQuorum() == Readiness.READY
+                && !facts.status().hasEnded()
+                && ofReadiness(facts, view).stream().noneMatch(Problem::affectsProbes);
+    }
+
+    private List<Problem> ofReadiness(NodeFacts facts, RaftView view) {
+        List<Problem> found = local.ofReadiness(facts, view);
+        NodeId leader = view.leader();
+        if (leader != null && group.oneWay().cannotCall(leader)) {
+            PeerClient peer = peers.known(leader);
+            found.add(PeerProblems.leaderNotCallable(facts, leader, peer == null ? "its address" : peer.address()));
+        }
+        return found;
     }
 
     /**
      * After a forced recovery, starting the other lost members again would bring the old cluster back beside the new.
      */
-    private static @Nullable Diagnosis successor(RaftView view, List<NodeId> unreachable) {
+    private static NodeProblems withSuccessor(NodeProblems found, NodeFacts facts, RaftView view) {
         ClusterIdentity own = view.binding().bound();
         for (LatestHandshakes.Received received : view.binding().handshakes().latest()) {
             ClusterIdentity other = received.handshake().cluster();
             NodeId node = received.from().node();
-            if (own != null && other != null && other.parent().equals(Optional.of(own.id()))) {
-                return new Diagnosis(
-                        Diagnosis.Cause.OTHER_CLUSTER,
-                        List.of(node),
-                        view.self() + " has no leader, and " + node + " belongs to cluster " + other.id()
-                                + ", which was restored or recovered from this cluster, " + own.id()
-                                + ": if that has replaced this one, move the directory of " + view.self()
-                                + " aside and start it empty; otherwise start " + DiagnosisPhrases.list(unreachable)
-                                + " again");
+            if (own != null
+                    && other != null
+                    && other.parent().equals(Optional.of(own.id()))
+                    && found.diagnosis().cause() == Diagnosis.Cause.UNREACHABLE) {
+                String sentence = view.self() + " has no leader, and " + node + " belongs to cluster " + other.id()
+                        + ", which was restored or recovered from this cluster, " + own.id()
+                        + ": if that has replaced this one, move the directory of " + view.self()
+                        + " aside and start it empty; otherwise start "
+                        + DiagnosisPhrases.list(found.diagnosis().members()) + " again";
+                Problem successor = facts.problem(ProblemCode.OTHER_CLUSTER, node, Problem.Wording.whole(sentence));
+                Stream<Problem> rest = found.all().stream()
+                        .filter(problem ->
+                                !problem.code().isSilence() && !problem.code().isLackOfLeader());
+                return new NodeProblems(
+                        facts,
+                        Stream.concat(Stream.of(successor.withProbes(facts.byQuorum(), true)), rest)
+                                .toList());
             }
         }
-        return null;
+        return found;
     }
 
-    private NodeFacts facts(RaftStatus status, @Nullable String lostData) {
-        RaftView view = views.get();
+    private NodeFacts facts(RaftView view) {
         Duration silence = contacts.leaderSilence();
-        boolean hasLeader = contacts.hasLeader(view);
         return new NodeFacts(
-                status,
+                publisher.status(),
+                group.settings().group(),
                 transport.address(),
-                hasLeader ? Duration.ZERO : silence,
+                contacts.hasLeader(view) ? Duration.ZERO : silence,
                 silence.compareTo(group.timing().electionTimeoutMax().multipliedBy(TIMEOUT)) > 0,
-                pulse.blocked(),
-                pulse.recentStall(),
-                machineDelay(),
-                message(problems.wrongMembers().get()),
-                lostData,
-                contacts.lateInterval(),
-                problems.wrongClock().get(),
-                message(problems.removal().get()),
-                new Quorum(view.membership()),
-                peers.get().stream().map(peer -> member(peer, view)).toList());
-    }
-
-    private @Nullable Duration machineDelay() {
-        return group.isMachineBehind() ? group.threads().delay() : null;
-    }
-
-    private static @Nullable String message(@Nullable RaftException problem) {
-        return problem == null ? null : problem.getMessage();
+                local.byQuorum(view),
+                new Quorum(view.membership()));
     }
 
     private MemberFacts member(PeerClient peer, RaftView view) {
@@ -185,10 +184,11 @@ public final class NodeDiagnosis {
 
     /** Emits what was logged. Also asks members without a leader what keeps them from voting. */
     public Flux<Diagnosis> reports() {
-        return pulse.beats()
-                .filter(beat -> !contacts.hasLeader(views.get()))
+        return local.pulse()
+                .beats()
+                .filter(beat -> !contacts.hasLeader(loop.view()))
                 .doOnNext(beat -> noteDenials())
-                .flatMap(beat -> Flux.fromIterable(peers.get())
+                .flatMap(beat -> Flux.fromIterable(peers.members())
                         .filter(peer -> peer.contact().isStatusNeeded(waitsWithoutElection()))
                         .flatMap(
                                 peer -> peer.ask(new GetStatus(), group.timing().electionTimeoutMax()))
@@ -198,7 +198,7 @@ public final class NodeDiagnosis {
 
     /** A learner, or a voter that lets others go first, asks for no votes. So nothing else shows it who leads. */
     private boolean waitsWithoutElection() {
-        RaftView view = views.get();
+        RaftView view = loop.view();
         return view.role() == Role.FOLLOWER
                 && !view.isEmpty()
                 && view.membership().hasMember(group.self())
@@ -209,12 +209,12 @@ public final class NodeDiagnosis {
 
     /** An empty node starts no election in a cluster that exists, but still has to learn why no leader reaches it. */
     private void noteDenials() {
-        BootstrapRules.Obstacle obstacle = BootstrapRules.obstacle(views.get());
+        BootstrapRules.Obstacle obstacle = BootstrapRules.obstacle(loop.view());
         if (obstacle != null
                 && obstacle.kind() == BootstrapRules.Kind.CLUSTER_EXISTS
-                && problems.identity().get() == null
+                && !local.hasIdentityProblem()
                 && contacts.leaderSilence().compareTo(group.timing().electionTimeoutMax()) > 0) {
-            peers.get().stream()
+            peers.members().stream()
                     .filter(peer -> obstacle.nodes().contains(peer.id()))
                     .forEach(peer -> peer.contact().deniesVote());
         }
@@ -238,7 +238,7 @@ public final class NodeDiagnosis {
         }
         reported = latest;
         reportedAt = now;
-        LOG.warn("node={} term={} {}", group.logName(), views.get().term(), latest.sentence());
+        LOG.warn("node={} term={} {}", group.logName(), loop.view().term(), latest.sentence());
         return latest;
     }
 }

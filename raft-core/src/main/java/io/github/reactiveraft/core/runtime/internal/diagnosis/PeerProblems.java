@@ -1,12 +1,15 @@
 package io.github.reactiveraft.core.runtime.internal.diagnosis;
 
-import io.github.reactiveraft.api.Diagnosis.Cause;
+import io.github.reactiveraft.api.Health.Readiness;
+import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.StorageHealth;
 import io.github.reactiveraft.api.host.HostAdmin;
 import io.github.reactiveraft.api.model.RaftResponse.Refused;
 import io.github.reactiveraft.api.model.RaftResponse.Refused.Reason;
 import io.github.reactiveraft.api.model.RaftResponse.Status;
 import io.github.reactiveraft.api.model.Sender;
+import io.github.reactiveraft.api.session.Problem;
+import io.github.reactiveraft.api.session.ProblemCode;
 import io.github.reactiveraft.core.runtime.internal.peer.PeerFacts;
 import java.net.ProtocolException;
 import java.net.UnknownHostException;
@@ -30,47 +33,43 @@ final class PeerProblems {
 
     private final MemberFacts member;
     private final PeerFacts contact;
+    private final NodeFacts facts;
 
-    private final boolean hasLeader;
-
-    private PeerProblems(MemberFacts member, boolean hasLeader) {
-        this.hasLeader = hasLeader;
+    private PeerProblems(MemberFacts member, NodeFacts facts) {
+        this.facts = facts;
         this.member = member;
         this.contact = member.contact();
     }
 
     /** Null if nothing is known to be wrong. */
-    static @Nullable MemberProblem of(MemberFacts member, NodeFacts facts) {
-        PeerProblems problems = new PeerProblems(member, facts.hasLeader());
-        MemberProblem found = problems.find();
+    static @Nullable Problem of(MemberFacts member, NodeFacts facts) {
+        PeerProblems problems = new PeerProblems(member, facts);
+        Problem found = problems.find();
         if (found != null) {
             return found;
         }
-        return facts.hasLeader() ? problems.oneWay(facts) : problems.withoutVote(facts.isElectionOverdue());
+        return facts.hasLeader() ? problems.withoutCalls() : problems.withoutVote(facts.isElectionOverdue());
     }
 
-    private @Nullable MemberProblem oneWay(NodeFacts facts) {
-        return switch (member.connection()) {
-            case NOT_BROKEN -> null;
-            case OUTGOING_BROKEN -> leaderNotCallable();
-            case INCOMING_BROKEN ->
-                problem(
-                        Cause.ONE_WAY,
-                        "cannot connect to " + facts.status().node() + " at " + facts.address(),
-                        "open the way from %s to that port, or correct the address");
-        };
-    }
-
-    private MemberProblem leaderNotCallable() {
-        return new MemberProblem(
-                Cause.ONE_WAY,
-                member.id(),
-                "it",
-                "cannot connect to " + member.id() + " at " + member.address(),
+    /** Of a follower that hears its leader, but cannot call it. */
+    static Problem leaderNotCallable(NodeFacts facts, NodeId leader, String address) {
+        Problem.Wording wording = new Problem.Wording(
+                null,
+                "cannot connect to " + leader + " at " + address,
                 "open the way to that port, or " + CORRECT_ADDRESS);
+        return facts.problem(ProblemCode.ONE_WAY, leader, wording).withProbes(Readiness.DEGRADED, true);
     }
 
-    private @Nullable MemberProblem find() {
+    private @Nullable Problem withoutCalls() {
+        return member.connection() == MemberFacts.Connection.INCOMING_BROKEN
+                ? problem(
+                        ProblemCode.ONE_WAY,
+                        "cannot connect to " + facts.self() + " at " + facts.address(),
+                        "open the way from %s to that port, or correct the address")
+                : null;
+    }
+
+    private @Nullable Problem find() {
         Duration silence = contact.silence();
         if (silence != null) {
             return unreachable(silence, contact.failure());
@@ -91,89 +90,87 @@ final class PeerProblems {
     }
 
     /** Without a leader, this node may be the odd one, and its data may still be the only good copy. */
-    private MemberProblem objected(Refused objection) {
+    private Problem objected(Refused objection) {
         return switch (objection.reason()) {
             case SUPERSEDED ->
                 problem(
-                        Cause.DATA_OUTDATED,
+                        ProblemCode.DATA_OUTDATED,
                         "does not count towards the quorum, because of outdated data",
                         "start %s in the directory that it had last");
             case CLUSTER ->
                 problem(
-                        Cause.OTHER_CLUSTER,
+                        ProblemCode.OTHER_CLUSTER,
                         objection.message(),
                         "does not count towards the quorum, because of data of another cluster",
-                        hasLeader
+                        facts.hasLeader()
                                 ? "if this is the cluster to keep, move the directory of %s aside and start it empty"
                                 : "decide which cluster to keep; move the directories of the other one aside, and start its nodes empty");
             case VERSION ->
                 problem(
-                        Cause.OTHER_VERSION,
+                        ProblemCode.OTHER_VERSION,
                         objection.message(),
                         "does not count towards the quorum, because of an earlier release",
                         "upgrade %s");
             case SENDER ->
                 problem(
-                        Cause.NOT_ADDED,
+                        ProblemCode.NOT_ADDED,
                         "does not count towards the quorum before a leader has admitted its empty directory",
-                        hasLeader
+                        facts.hasLeader()
                                 ? "wait a moment for %s"
                                 : "start the members that have run before, for which %s cannot vote yet, or "
                                         + IF_MAJORITY_IS_LOST);
             default ->
                 problem(
-                        Cause.DATA_LOST,
+                        ProblemCode.DATA_LOST,
                         "does not count towards the quorum, because of lost data or another directory",
                         "start %s in the directory that it had before, or "
-                                + (hasLeader ? "replace it if that is lost" : IF_MAJORITY_IS_LOST));
+                                + (facts.hasLeader() ? "replace it if that is lost" : IF_MAJORITY_IS_LOST));
         };
     }
 
     /** @param isElectionOver whether a member with newer entries would have started an election by now */
-    private @Nullable MemberProblem withoutVote(boolean isElectionOver) {
+    private @Nullable Problem withoutVote(boolean isElectionOver) {
         if (contact.isVoteLate()) {
-            return problem(Cause.DISK_STALLED, "stores no vote, as the disk or the process has stalled", SEE_TO_DISK);
+            return problem(
+                    ProblemCode.DISK_STALLED, "stores no vote, as the disk or the process has stalled", SEE_TO_DISK);
         }
         Status status = contact.status();
         return isElectionOver && contact.isDenying() && status != null && status.leader() == null
                 ? problem(
-                        Cause.VOTE_DENIED,
+                        ProblemCode.VOTE_DENIED,
                         "claims newer entries than this node without starting an election",
                         "look at the disk of %s, which may be full or damaged; see 'Damaged data' in docs/operate/troubleshooting.md")
                 : null;
     }
 
-    private MemberProblem unreachable(Duration silence, @Nullable Throwable failure) {
+    private Problem unreachable(Duration silence, @Nullable Throwable failure) {
         boolean isLeaderNotCallable = member.connection() == MemberFacts.Connection.OUTGOING_BROKEN;
         for (Throwable at = failure; at != null; at = at.getCause()) {
             if (at instanceof UnknownHostException) {
                 return problem(
-                        Cause.UNKNOWN_HOST,
+                        ProblemCode.UNKNOWN_HOST,
                         "has an unknown host name",
                         CORRECT_ADDRESS + ", or the host names that this machine knows");
             }
             if (at instanceof SSLException) {
                 return problem(
-                        Cause.TLS,
+                        ProblemCode.TLS,
                         DiagnosisPhrases.message(at),
                         "cannot be reached by TLS",
                         "check the certificates of %s and of this node, and that both use TLS");
             }
             if (at instanceof ProtocolException && !isLeaderNotCallable) {
                 return problem(
-                        Cause.NOT_A_MEMBER,
+                        ProblemCode.NOT_A_MEMBER,
                         "cannot be reached, as another program listens there or only one side uses TLS",
                         CORRECT_ADDRESS + ", or the use of TLS");
             }
-        }
-        if (isLeaderNotCallable) {
-            return leaderNotCallable();
         }
         String why = failure == null ? "no answer" : DiagnosisPhrases.message(failure);
         if (contact.isHeard()) {
             // A member that cannot store a new term answers nothing either.
             return problem(
-                    Cause.ONE_WAY,
+                    ProblemCode.ONE_WAY,
                     why,
                     "sends requests, but cannot be reached there",
                     CORRECT_ADDRESS + ", or open the way to it"
@@ -181,25 +178,25 @@ final class PeerProblems {
         }
         return contact.isKnown() || member.wasMet()
                 ? problem(
-                        Cause.UNREACHABLE,
+                        ProblemCode.UNREACHABLE,
                         why,
                         "has not answered for " + DiagnosisPhrases.duration(silence),
                         "start %s again, or fix the network")
-                : problem(Cause.NOT_STARTED, why, "has never answered", "start %s, or correct the address");
+                : problem(ProblemCode.NOT_STARTED, why, "has never answered", "start %s, or correct the address");
     }
 
-    private @Nullable MemberProblem refused(Refused refusal) {
+    private @Nullable Problem refused(Refused refusal) {
         return switch (refusal.reason()) {
-            case TARGET -> problem(Cause.WRONG_ADDRESS, "cannot be reached, as " + whoAnswers(), CORRECT_ADDRESS);
+            case TARGET -> problem(ProblemCode.WRONG_ADDRESS, "cannot be reached, as " + whoAnswers(), CORRECT_ADDRESS);
             case CLUSTER ->
                 problem(
-                        Cause.OTHER_CLUSTER,
+                        ProblemCode.OTHER_CLUSTER,
                         gist(refusal),
                         "cannot be reached, as a member of another cluster answers there",
                         CORRECT_ADDRESS + ", or the name of one of the clusters");
             case GROUP ->
                 problem(
-                        Cause.OTHER_GROUP,
+                        ProblemCode.OTHER_GROUP,
                         gist(refusal),
                         "cannot be reached, as a member of another group answers there",
                         refusal.message().contains("'" + HostAdmin.CATALOG_GROUP + "'")
@@ -207,19 +204,20 @@ final class PeerProblems {
                                 : CORRECT_ADDRESS + ", or the name of one of the groups");
             case VERSION ->
                 problem(
-                        Cause.OTHER_VERSION,
+                        ProblemCode.OTHER_VERSION,
                         gist(refusal),
                         "speaks another version of the protocol",
                         "install the same release on %s and on this node");
             case SENDER ->
                 problem(
-                        Cause.DIFFERENT_MEMBERS,
+                        ProblemCode.DIFFERENT_MEMBERS,
                         "refuses this node, because of a different list of members",
                         "compare the member lists of %s and of this node, and start the wrong one anew");
             case NOT_RUNNING ->
-                problem(Cause.UNREACHABLE, "is starting or stopping", "wait a moment, or start %s again");
+                problem(ProblemCode.UNREACHABLE, "is starting or stopping", "wait a moment, or start %s again");
             case OVERLOADED -> overloaded(refusal);
-            case MALFORMED -> problem(Cause.REFUSED, refusal.message(), "refuses requests", "see to what %s says");
+            case MALFORMED ->
+                problem(ProblemCode.REFUSED, refusal.message(), "refuses requests", "see to what %s says");
             // These are about this node's own data, and it reports them itself.
             case INCARNATION, SUPERSEDED, GONE -> null;
         };
@@ -231,15 +229,16 @@ final class PeerProblems {
                 + " answers there";
     }
 
-    private MemberProblem overloaded(Refused refusal) {
+    private Problem overloaded(Refused refusal) {
         for (StorageHealth health : new StorageHealth[] {StorageHealth.FULL, StorageHealth.STALLED}) {
             if (refusal.equals(DiskRefusalMessage.of(health))) {
                 return health == StorageHealth.FULL
-                        ? problem(Cause.DISK_FULL, "takes no entries, as the disk is full", "free some space on %s")
-                        : problem(Cause.DISK_STALLED, "takes no entries, as the disk has stalled", SEE_TO_DISK);
+                        ? problem(
+                                ProblemCode.DISK_FULL, "takes no entries, as the disk is full", "free some space on %s")
+                        : problem(ProblemCode.DISK_STALLED, "takes no entries, as the disk has stalled", SEE_TO_DISK);
             }
         }
-        return problem(Cause.OVERLOADED, refusal.message(), "has too much to do", "see what keeps %s busy");
+        return problem(ProblemCode.OVERLOADED, refusal.message(), "has too much to do", "see what keeps %s busy");
     }
 
     /** A refusal's message without the advice behind the colon. */
@@ -247,12 +246,12 @@ final class PeerProblems {
         return refusal.message().replaceFirst(": .*", "");
     }
 
-    private MemberProblem problem(Cause cause, String predicate, String remedy) {
-        return problem(cause, "", predicate, remedy);
+    private Problem problem(ProblemCode code, String predicate, String remedy) {
+        return problem(code, "", predicate, remedy);
     }
 
-    private MemberProblem problem(Cause cause, String detail, String predicate, String remedy) {
+    private Problem problem(ProblemCode code, String detail, String predicate, String remedy) {
         String subject = member.id() + " at " + member.address() + (detail.isEmpty() ? "" : " (" + detail + ")");
-        return new MemberProblem(cause, member.id(), subject, predicate, remedy);
+        return facts.problem(code, member.id(), new Problem.Wording(subject, predicate, remedy));
     }
 }

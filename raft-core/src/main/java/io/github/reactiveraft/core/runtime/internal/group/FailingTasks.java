@@ -1,5 +1,6 @@
 package io.github.reactiveraft.core.runtime.internal.group;
 
+import io.github.reactiveraft.api.session.ProblemCode;
 import io.github.reactiveraft.api.spi.NodeTime;
 import java.time.Duration;
 import java.util.List;
@@ -25,7 +26,10 @@ public final class FailingTasks {
 
     private final String node;
     private final NodeTime time;
-    private final List<Supplier<Optional<String>>> tasks = new CopyOnWriteArrayList<>();
+    private final List<Supplier<Optional<Failing>>> tasks = new CopyOnWriteArrayList<>();
+
+    /** @param predicate what follows the node's name in a sentence */
+    public record Failing(ProblemCode code, String predicate) {}
 
     public FailingTasks(String node, NodeTime time) {
         this.node = node;
@@ -43,25 +47,28 @@ public final class FailingTasks {
     }
 
     private Task add(Task task) {
-        tasks.add(task::problem);
+        monitor(task::problem);
         return task;
     }
 
     /** Includes a task that keeps and logs its own state, until the result is disposed. */
     public Disposable monitor(Supplier<Optional<String>> problem) {
-        Supplier<Optional<String>> guarded = () -> {
+        return monitor(ProblemCode.TASK_FAILING, problem);
+    }
+
+    public Disposable monitor(ProblemCode code, Supplier<Optional<String>> problem) {
+        Supplier<Optional<Failing>> guarded = () -> {
             try {
-                return Objects.requireNonNull(problem.get(), "it returned null");
+                return Objects.requireNonNull(problem.get(), "it returned null").map(text -> new Failing(code, text));
             } catch (RuntimeException thrown) {
-                return Optional.of("cannot tell the state of a task: " + thrown);
+                return Optional.of(new Failing(code, "cannot tell the state of a task: " + thrown));
             }
         };
         tasks.add(guarded);
         return () -> tasks.remove(guarded);
     }
 
-    /** For each failing task, what follows the node's name in a sentence. */
-    public List<String> problems() {
+    public List<Failing> problems() {
         return tasks.stream().flatMap(task -> task.get().stream()).toList();
     }
 

@@ -7,7 +7,6 @@ import io.github.reactiveraft.api.spi.StorageException;
 import io.github.reactiveraft.core.protocol.Event.DiskStalled;
 import io.github.reactiveraft.core.protocol.RaftView;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
-import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Flux;
@@ -30,11 +29,8 @@ public final class DiskHealth {
     /** When a write last finished, or the first of those that wait was queued. */
     private long progressAt;
 
-    private volatile long checkedAt;
-
     public DiskHealth(GroupContext group) {
         this.group = group;
-        this.checkedAt = group.time().nanos();
     }
 
     /** A write was queued. */
@@ -67,7 +63,6 @@ public final class DiskHealth {
 
     /** Updates the health; logs a warning if the disk has stalled. */
     StorageHealth check() {
-        checkedAt = group.time().nanos();
         if (health == StorageHealth.OK && hasStalled()) {
             become(StorageHealth.STALLED);
             LOG.warn(
@@ -79,11 +74,6 @@ public final class DiskHealth {
                     unfinishedCount);
         }
         return health;
-    }
-
-    /** The time since the last poll, which only a blocked loop makes long; from any thread. */
-    public Duration sinceCheck() {
-        return Duration.ofNanos(group.time().nanos() - checkedAt);
     }
 
     private void become(StorageHealth now) {

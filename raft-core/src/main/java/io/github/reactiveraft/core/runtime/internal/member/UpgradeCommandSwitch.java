@@ -1,6 +1,5 @@
 package io.github.reactiveraft.core.runtime.internal.member;
 
-import io.github.reactiveraft.api.Health;
 import io.github.reactiveraft.api.LeaderExecution;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
@@ -153,15 +152,6 @@ public final class UpgradeCommandSwitch<C> {
     /** From any thread. */
     public boolean isRollingBack() {
         return !hasAnnouncedRollback && execution != null && execution.isRolledBack();
-    }
-
-    public Health conclude(Health health) {
-        return health.isReady() && isRollingBack()
-                ? new Health(
-                        Health.Readiness.CATCHING_UP,
-                        health.isLive(),
-                        group.self() + " tells the leader that its release was rolled back")
-                : health;
     }
 
     private Mono<Long> attempt() {

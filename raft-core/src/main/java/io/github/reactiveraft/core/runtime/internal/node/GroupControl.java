@@ -1,13 +1,13 @@
 package io.github.reactiveraft.core.runtime.internal.node;
 
 import io.github.reactiveraft.core.runtime.internal.client.WatchRegistry;
+import io.github.reactiveraft.core.runtime.internal.diagnosis.NodeDiagnosis;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.group.GroupStorage;
 import io.github.reactiveraft.core.runtime.internal.log.LogCache;
 import io.github.reactiveraft.core.runtime.internal.loop.RaftLoop;
 import io.github.reactiveraft.core.runtime.internal.member.MembershipRequests;
 import io.github.reactiveraft.core.runtime.internal.role.RoleFlows;
-import java.util.function.BooleanSupplier;
 
 /** The parts of a group that its host works with. */
 public record GroupControl(
@@ -19,7 +19,7 @@ public record GroupControl(
         WatchRegistry<?> watches,
         MembershipRequests memberships,
         Reporter reporter,
-        BooleanSupplier isReady) {
+        NodeDiagnosis diagnosis) {
     /** Frees what only a busy group needs; on the loop only. */
     public void releaseBuffers() {
         log.releaseAll(loop.view().durableIndex());

@@ -1,6 +1,6 @@
 package io.github.reactiveraft.core.runtime.internal.node;
 
-import io.github.reactiveraft.api.RaftStatus;
+import io.github.reactiveraft.api.Diagnosis;
 import io.github.reactiveraft.api.model.Recovered;
 import io.github.reactiveraft.api.spi.PeerReply;
 import io.github.reactiveraft.api.spi.RaftTransport;
@@ -10,7 +10,6 @@ import io.github.reactiveraft.core.protocol.Event.ElectionTimeout;
 import io.github.reactiveraft.core.protocol.RaftView;
 import io.github.reactiveraft.core.runtime.internal.compat.LegacyIdentityChecks;
 import io.github.reactiveraft.core.runtime.internal.compat.LegacyMemberCheck;
-import io.github.reactiveraft.core.runtime.internal.diagnosis.NodeDiagnosis;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.group.GroupStorage;
 import io.github.reactiveraft.core.runtime.internal.identity.NodeIdentity;
@@ -20,7 +19,7 @@ import io.github.reactiveraft.core.runtime.internal.loop.RaftLoop;
 import io.github.reactiveraft.core.runtime.internal.loop.StatusPublisher;
 import io.github.reactiveraft.core.runtime.internal.peer.Handshaker;
 import io.github.reactiveraft.core.runtime.internal.peer.PeerClients;
-import java.util.function.Supplier;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.ILoggerFactory;
 import reactor.core.publisher.Flux;
@@ -94,13 +93,14 @@ final class IdentityGuard {
         withoutId.heard(reply);
     }
 
-    NodeDiagnosis.Problems problems(Supplier<RaftStatus> status, Supplier<@Nullable String> wrongClock) {
-        return new NodeDiagnosis.Problems(
-                status,
-                identity::diagnosis,
-                withoutId::wrongMembers,
-                withoutId::lostData,
-                wrongClock,
-                withoutId::removal);
+    /** Why the node does not serve as a member; null if nothing is known against it. From any thread. */
+    @Nullable
+    Diagnosis diagnosis() {
+        return identity.diagnosis();
+    }
+
+    /** The same for a cluster without an id. */
+    List<Diagnosis> diagnosesWithoutId() {
+        return withoutId.diagnoses();
     }
 }

@@ -6,7 +6,6 @@ import io.github.reactiveraft.api.ClusterIdentity;
 import io.github.reactiveraft.api.CommandVersions;
 import io.github.reactiveraft.api.Diagnosis;
 import io.github.reactiveraft.api.Health;
-import io.github.reactiveraft.api.LeaderExecution;
 import io.github.reactiveraft.api.NodeMetrics;
 import io.github.reactiveraft.api.RaftAdmin;
 import io.github.reactiveraft.api.RaftException;
@@ -17,6 +16,7 @@ import io.github.reactiveraft.api.model.Recovered;
 import io.github.reactiveraft.api.model.Sender;
 import io.github.reactiveraft.api.model.SnapshotMeta;
 import io.github.reactiveraft.api.model.TermRun;
+import io.github.reactiveraft.api.session.ProblemCode;
 import io.github.reactiveraft.api.spi.PeerReply;
 import io.github.reactiveraft.api.spi.RaftTransport;
 import io.github.reactiveraft.api.spi.RequestHandler;
@@ -39,6 +39,7 @@ import io.github.reactiveraft.core.runtime.internal.client.LocalWatches;
 import io.github.reactiveraft.core.runtime.internal.client.StaleWatchGuard;
 import io.github.reactiveraft.core.runtime.internal.client.WatchRegistry;
 import io.github.reactiveraft.core.runtime.internal.diagnosis.InboundRequestTracker;
+import io.github.reactiveraft.core.runtime.internal.diagnosis.LocalProblems;
 import io.github.reactiveraft.core.runtime.internal.diagnosis.NodeDiagnosis;
 import io.github.reactiveraft.core.runtime.internal.group.ApplyBacklog;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
@@ -196,16 +197,15 @@ public final class NodeRuntime<C, Q, R> {
                 group, loop, peers, roles.followers(), publisher, replica, frontend, identity.memberCheck());
         upgrades = new UpgradeCommandSwitch<>(group, loop, peers, machine, frontend.proposals(), compaction::isDue);
         survey = new MemberStatusCollector(group, transport, peers::members, loop::view, publisher);
-        NodeDiagnosis.Problems problems = identity.problems(publisher::status, logClock::problem);
-        diagnosis = new NodeDiagnosis(group, transport, peers::members, loop::view, contacts, problems);
+        diagnosis = new NodeDiagnosis(group, transport, peers, loop, publisher, contacts, newLocalProblems());
         reporter = new Reporter(group, storage, loop, peers, publisher, diagnosis, replica);
         operators = newOperatorRequests(snapshotRequests);
 
         clients = newClientGateway();
         rpcs = newInboundRpcs();
         effects = new EffectRunner(group, loop, cache, writer, disk, rpcs, roles, frontend, applier, taker, fetcher);
-        control = new GroupControl(
-                group, storage, loop, roles, cache, watches, members.requests(), reporter, this::isReady);
+        control =
+                new GroupControl(group, storage, loop, roles, cache, watches, members.requests(), reporter, diagnosis);
     }
 
     private static EntryId lastEntry(Recovered recovered) {
@@ -251,6 +251,18 @@ public final class NodeRuntime<C, Q, R> {
                 index -> loop.view().memberships().at(index),
                 roles.followers()::retainedIndex,
                 cache.throttle());
+    }
+
+    private LocalProblems newLocalProblems() {
+        return new LocalProblems(
+                group,
+                health,
+                new LocalProblems.Sources(
+                        identity::diagnosis,
+                        identity::diagnosesWithoutId,
+                        logClock::problem,
+                        upgrades::isRollingBack,
+                        replica.execution()));
     }
 
     private OperatorRequests newOperatorRequests(SnapshotRequests snapshotRequests) {
@@ -370,7 +382,7 @@ public final class NodeRuntime<C, Q, R> {
         loop.follow(roles.events(), this::onRoleEvent);
         loop.follow(roles.connections().run(loop.milestones()), checked -> {});
         loop.follow(new MemberHeaps(group, peers).run(loop.milestones()), asked -> {});
-        group.failing().monitor(group.heap()::problem);
+        group.failing().monitor(ProblemCode.HEAP_FULL, group.heap()::problem);
         loop.follow(members.run(identity::offerId).flux(), never -> {});
         loop.follow(identity.events(), loop::emit);
         loop.follow(diagnosis.reports(), report -> {});
@@ -547,26 +559,7 @@ public final class NodeRuntime<C, Q, R> {
     }
 
     public Health health() {
-        Diagnosis found = diagnosis();
-        Health own = upgrades.conclude(health.conclude(publisher.status(), loop.view(), found, disk.sinceCheck()));
-        return withRestartReason(group.heap()
-                .quotaProblem(group.settings().group())
-                .filter(full -> own.isReady() && found.isHealthy())
-                .map(full -> new Health(own.readiness(), own.isLive(), full))
-                .orElse(own));
-    }
-
-    /** A process that needs a restart is not live, though it may still serve. */
-    private Health withRestartReason(Health found) {
-        return replica.execution()
-                .flatMap(LeaderExecution::restartReason)
-                .filter(reason -> found.isLive())
-                .map(reason -> new Health(found.readiness(), false, reason))
-                .orElse(found);
-    }
-
-    private boolean isReady() {
-        return !upgrades.isRollingBack() && health.isReady(publisher.status(), loop.view(), disk.sinceCheck());
+        return diagnosis.problems().health();
     }
 
     public NodeMeters meters() {

@@ -8,10 +8,13 @@ import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.api.model.RaftResponse.Forwarded;
 import io.github.reactiveraft.api.session.MemberReport;
+import io.github.reactiveraft.api.session.Problem;
 import io.github.reactiveraft.api.spi.PeerReply;
 import io.github.reactiveraft.core.internal.files.WatchedDirectory;
 import io.github.reactiveraft.core.replicated.Replica;
 import io.github.reactiveraft.core.runtime.internal.diagnosis.NodeDiagnosis;
+import io.github.reactiveraft.core.runtime.internal.diagnosis.NodeProblems;
+import io.github.reactiveraft.core.runtime.internal.group.FailingTasks;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.group.GroupStorage;
 import io.github.reactiveraft.core.runtime.internal.loop.RaftLoop;
@@ -59,7 +62,10 @@ public final class Reporter {
     private final NodeDiagnosis diagnosis;
     private final Replica<?, ?> replica;
     private volatile Supplier<List<Reporter>> hosted = List::of;
+    private volatile Supplier<List<Problem>> ofHost = List::of;
     private volatile boolean isOfCatalog;
+
+    private record Space(long freeBytes, long totalBytes) {}
 
     Reporter(
             GroupContext group,
@@ -78,9 +84,10 @@ public final class Reporter {
         this.replica = replica;
     }
 
-    /** For the catalog: its report also has the other replicas of its host. */
-    public void include(Supplier<List<Reporter>> others) {
+    /** For the catalog: its report also has the other replicas and the problems of its host. */
+    public void include(Supplier<List<Reporter>> others, Supplier<List<Problem>> problems) {
         hosted = others;
+        ofHost = problems;
         isOfCatalog = true;
     }
 
@@ -94,7 +101,7 @@ public final class Reporter {
     }
 
     Mono<List<MemberReport>> ofAllMembers() {
-        Diagnosis.Cause cause = diagnosis.diagnose(publisher.status()).cause();
+        Diagnosis.Cause cause = diagnosis.diagnose().cause();
         if (isOfCatalog && (cause == Diagnosis.Cause.REMOVED || cause == Diagnosis.Cause.NOT_ADDED)) {
             return Mono.error(new RaftException.Unavailable(group.self()
                     + " was removed or waits to be added, so its list of hosts may be outdated: ask another host"));
@@ -121,19 +128,24 @@ public final class Reporter {
     }
 
     private Mono<MemberReport> own() {
-        Mono<MemberReport> member = onDisk(
-                        directory -> withSpace(directory.getUsableSpace(), directory.getTotalSpace()))
+        Mono<Space> space = onDisk(directory -> new Space(directory.getUsableSpace(), directory.getTotalSpace()))
                 .take(LOCAL_TIMEOUT, group.loop())
-                .defaultIfEmpty(withSpace(-1, -1));
+                .defaultIfEmpty(new Space(-1, -1));
         return Flux.fromIterable(hosted.get())
                 .startWith(this)
                 .flatMap(one -> one.ofReplica(group.loop()), Integer.MAX_VALUE)
                 .collectList()
-                .zipWith(member, (replicas, own) -> own.with(replicas));
-    }
-
-    private MemberReport withSpace(long freeBytes, long totalBytes) {
-        return new MemberReport(group.self(), MemberReport.RELEASE, maxLevel(), freeBytes, totalBytes, List.of());
+                .zipWith(
+                        space,
+                        (replicas, disk) -> new MemberReport(
+                                group.self(),
+                                MemberReport.RELEASE,
+                                maxLevel(),
+                                disk.freeBytes(),
+                                disk.totalBytes(),
+                                replicas,
+                                ofHost.get(),
+                                true));
     }
 
     /** @param timers not those of this replica, whose loop may be blocked */
@@ -153,6 +165,7 @@ public final class Reporter {
 
     private MemberReport.Replica describe(long diskBytes, SortedMap<String, Long> figures) {
         RaftStatus status = publisher.status();
+        NodeProblems problems = diagnosis.problems();
         int inForce = replica.commandVersion();
         int level = replica.cluster() == null
                 ? 0
@@ -169,9 +182,12 @@ public final class Reporter {
                 level,
                 inForce,
                 replica.understoodVersion(),
-                diagnosis.diagnose(status),
-                group.failing().problems(),
-                figures);
+                problems.diagnosisWithoutTasks(),
+                group.failing().problems().stream()
+                        .map(FailingTasks.Failing::predicate)
+                        .toList(),
+                figures,
+                problems.all());
     }
 
     private <T> Mono<T> onDisk(Function<File, T> look) {

@@ -42,6 +42,7 @@ public final class PeerContactHistory {
     private volatile long voteAwaitedSince;
 
     private volatile long voteAskedAt;
+    private volatile long appendAskedAt;
 
     private volatile long deniedAt;
     private volatile long statusAskedAt;
@@ -75,6 +76,8 @@ public final class PeerContactHistory {
         }
         if (request instanceof GetStatus) {
             statusAskedAt = now;
+        } else if (request instanceof AppendEntries) {
+            appendAskedAt = now;
         }
         askedAt = now;
         return now;
@@ -85,7 +88,10 @@ public final class PeerContactHistory {
         long now = now();
         RaftResponse response = reply.response();
         answeredAt = now;
-        unansweredSince = 0;
+        // A member whose thread is blocked still tells its status, so that must not excuse the appends that it ignores.
+        if (!(request instanceof GetStatus && appendAskedAt >= unansweredSince && isFresh(appendAskedAt, now))) {
+            unansweredSince = 0;
+        }
         failure = null;
         sender = reply.from();
         Refused trouble = response instanceof Refused refused && isProblem(request, refused) ? refused : null;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.reactiveraft.api.Diagnosis;
 import io.github.reactiveraft.api.Diagnosis.Cause;
+import io.github.reactiveraft.api.Health.Readiness;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftStatus;
 import io.github.reactiveraft.api.Role;
@@ -11,6 +12,7 @@ import io.github.reactiveraft.api.StorageHealth;
 import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.api.model.RaftResponse.Refused;
 import io.github.reactiveraft.api.model.RaftResponse.Refused.Reason;
+import io.github.reactiveraft.api.session.Problem;
 import io.github.reactiveraft.core.protocol.Quorum;
 import io.github.reactiveraft.core.runtime.internal.peer.PeerFacts;
 import java.net.UnknownHostException;
@@ -37,10 +39,10 @@ class DiagnosisRulesTest {
     }
 
     private static Diagnosis withoutLeader(StorageHealth disk, PeerFacts... others) {
-        return DiagnosisRules.diagnose(facts(disk, false, others));
+        return diagnose(disk, false, others);
     }
 
-    private static NodeFacts facts(StorageHealth disk, boolean isLeading, PeerFacts... others) {
+    private static Diagnosis diagnose(StorageHealth disk, boolean isLeading, PeerFacts... others) {
         List<NodeId> names =
                 List.of("n1", "n2", "n3", "n4", "n5").stream().map(NodeId::of).toList();
         List<MemberFacts> members = new ArrayList<>();
@@ -49,21 +51,17 @@ class DiagnosisRulesTest {
                     names.get(i + 1), "a" + (i + 2), true, null, others[i], MemberFacts.Connection.NOT_BROKEN));
         }
         Role role = isLeading ? Role.LEADER : Role.FOLLOWER;
-        return new NodeFacts(
+        NodeFacts facts = new NodeFacts(
                 new RaftStatus(N1, role, 3, isLeading ? Optional.of(N1) : Optional.empty(), 9, 9, 9, disk),
+                "main",
                 "a1",
                 isLeading ? Duration.ZERO : Duration.ofSeconds(1),
                 false,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                new Quorum(new Membership(new TreeSet<>(names))),
-                members);
+                isLeading ? Readiness.READY : Readiness.DEGRADED,
+                new Quorum(new Membership(new TreeSet<>(names))));
+        List<Problem> own = new ArrayList<>();
+        LocalProblems.addDisk(facts, own);
+        return new NodeProblems(facts, DiagnosisRules.complete(facts, own, members, null)).diagnosis();
     }
 
     @Test
@@ -104,8 +102,7 @@ class DiagnosisRulesTest {
 
     @Test
     void leaderNamesEveryoneWithTheSameProblem() {
-        assertThat(DiagnosisRules.diagnose(facts(StorageHealth.OK, true, well, dead, well, dead))
-                        .sentence())
+        assertThat(diagnose(StorageHealth.OK, true, well, dead, well, dead).sentence())
                 .isEqualTo(
                         "n1 leads, but n3 at a3 (refused) and n5 at a5 (refused) have not answered for 12 s: start n3"
                                 + " and n5 again, or fix the network");

@@ -1,0 +1,147 @@
+package io.github.reactiveraft.core.runtime.internal.diagnosis;
+
+import io.github.reactiveraft.api.Diagnosis;
+import io.github.reactiveraft.api.Diagnosis.Cause;
+import io.github.reactiveraft.api.Health;
+import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.session.Problem;
+import io.github.reactiveraft.api.session.ProblemCode;
+import io.github.reactiveraft.api.session.Problems;
+import io.github.reactiveraft.api.session.Problems.Tree;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The problems of a node at one moment, and the diagnosis and the health that follow from them. Immutable. */
+public final class NodeProblems {
+
+    private static final Set<ProblemCode> TASKS = Set.of(ProblemCode.TASK_FAILING, ProblemCode.HEAP_FULL);
+
+    private final NodeFacts facts;
+    private final List<Problem> all;
+
+    NodeProblems(NodeFacts facts, List<Problem> all) {
+        this.facts = facts;
+        this.all = List.copyOf(all);
+    }
+
+    public List<Problem> all() {
+        return all;
+    }
+
+    /** The first cause, with all members that have it, and with the failing tasks. */
+    public Diagnosis diagnosis() {
+        return diagnosis(first(any -> true));
+    }
+
+    /** A reader of 0.5 finds out about the tasks and the quota by itself, and fails for anything in a diagnosis. */
+    public Diagnosis diagnosisWithoutTasks() {
+        return named(first(code -> !TASKS.contains(code) && code != ProblemCode.QUOTA_FULL));
+    }
+
+    public Health health() {
+        Optional<Tree> first = first(any -> true);
+        List<Problem> sorted =
+                Stream.concat(first.stream().flatMap(Tree::all), all.stream()).toList();
+        return Problems.health(
+                sorted,
+                decisive -> decisive.filter(Problem::affectsProbes)
+                        .filter(problem -> !problem.code().isLackOfLeader()
+                                && !first.map(Tree::cause).equals(Optional.of(problem)))
+                        .map(Problem::sentence)
+                        .orElseGet(() -> diagnosis(first).sentence()));
+    }
+
+    private Optional<Tree> first(Predicate<ProblemCode> isWanted) {
+        return Problems.arrange(all.stream()
+                        .filter(problem -> problem.code().cause() != Cause.HEALTHY && isWanted.test(problem.code()))
+                        .toList())
+                .stream()
+                .findFirst();
+    }
+
+    private Diagnosis diagnosis(Optional<Tree> first) {
+        Diagnosis named = named(first);
+        String besides = all.stream()
+                .filter(problem -> TASKS.contains(problem.code())
+                        && !problem.equals(first.orElseThrow().cause()))
+                .map(task -> ". Besides, " + task.sentence())
+                .collect(Collectors.joining());
+        return new Diagnosis(named.cause(), named.members(), named.sentence() + besides);
+    }
+
+    private Diagnosis named(Optional<Tree> first) {
+        if (first.isEmpty()) {
+            return new Diagnosis(Cause.HEALTHY, List.of(), facts.situation() + ", and nothing is wrong");
+        }
+        Problem cause = first.get().cause();
+        ProblemCode code = cause.code();
+        if (cause.wording().isWhole() || code.isLackOfLeader()) {
+            Stream<Problem> same =
+                    all.stream().filter(problem -> problem.wording().equals(cause.wording()));
+            return new Diagnosis(
+                    code.cause(),
+                    code == ProblemCode.ELECTION ? List.of() : DiagnosisRules.membersOf(same),
+                    cause.sentence());
+        }
+        if (code == ProblemCode.CHANGING_MEMBERS) {
+            return new Diagnosis(code.cause(), cause.suspects(), facts.situation() + ", and " + clause(List.of(cause)));
+        }
+        return joined(first.get());
+    }
+
+    /** Names a cause with all who have it, and who else has to be seen to for a majority. */
+    private Diagnosis joined(Tree tree) {
+        Optional<Problem> result = tree.consequences().stream()
+                .filter(problem -> problem.code().isLackOfLeader() || problem.code() == ProblemCode.CHANGING_MEMBERS)
+                .findFirst();
+        Stream<Problem> others = all.stream()
+                .filter(problem -> problem.code() == tree.cause().code()
+                        && !problem.wording().isWhole()
+                        && !Objects.equals(problem.member(), tree.cause().member())
+                        && result.map(one -> one.suspects().contains(problem.member()))
+                                .orElse(true));
+        List<Problem> same = Stream.concat(Stream.of(tree.cause()), others).toList();
+        List<NodeId> members = DiagnosisRules.membersOf(same.stream());
+        List<NodeId> rest = DiagnosisRules.membersOf(
+                all.stream().filter(problem -> problem.code().isObstacle() && !members.contains(problem.member())));
+        boolean isEnough =
+                rest.isEmpty() || facts.hasLeader() || facts.quorum().isReached(node -> !rest.contains(node));
+        return new Diagnosis(
+                tree.cause().code().cause(),
+                members,
+                situation(result) + clause(same) + (isEnough ? "" : "; then see to " + DiagnosisPhrases.list(rest)));
+    }
+
+    private String situation(Optional<Problem> result) {
+        if (!facts.hasLeader()) {
+            return facts.self() + " has no leader, " + (result.isPresent() ? "because " : "and ");
+        }
+        return facts.situation() + ", but "
+                + result.filter(problem -> problem.code() == ProblemCode.CHANGING_MEMBERS)
+                        .map(change -> change.wording().who() + " waits, because ")
+                        .orElse("");
+    }
+
+    /** Joins those of whom the same is to be said, and ends with the remedy of the first. */
+    private static String clause(List<Problem> problems) {
+        List<String> clauses = new ArrayList<>();
+        problems.stream()
+                .map(Problem::wording)
+                .collect(Collectors.groupingBy(Problem.Wording::predicate, LinkedHashMap::new, Collectors.toList()))
+                .forEach((predicate, alike) -> clauses.add(DiagnosisPhrases.list(alike.stream()
+                                .map(wording -> Objects.requireNonNullElse(wording.who(), "it"))
+                                .toList())
+                        + " " + (alike.size() == 1 ? predicate : DiagnosisPhrases.plural(predicate))));
+        return String.join(", and ", clauses)
+                + problems.get(0)
+                        .wording()
+                        .remedyFor(DiagnosisPhrases.list(DiagnosisRules.membersOf(problems.stream())));
+    }
+}
