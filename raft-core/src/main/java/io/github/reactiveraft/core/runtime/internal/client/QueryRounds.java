@@ -7,6 +7,7 @@ import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftStatus;
 import io.github.reactiveraft.api.Role;
 import io.github.reactiveraft.api.StateMachine;
+import io.github.reactiveraft.core.runtime.internal.group.Backlog;
 import io.github.reactiveraft.core.runtime.internal.group.BlockingThreads;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.loop.DrainLoop;
@@ -43,6 +44,10 @@ final class QueryRounds<Q, R> {
     private final @Nullable BlockingThreads blocking;
     private final StateMachine<?, Q, R> machine;
     private final @Nullable LeaderExecution execution;
+
+    /** Null for a {@link LeaderExecution}: its queries have a time limit, so the reads that wait show no stall. */
+    private final @Nullable Backlog backlog;
+
     private final Supplier<RaftStatus> statuses;
     private final AppliedIndexWaiters waiters;
     private final DrainLoop drain = new DrainLoop();
@@ -65,6 +70,7 @@ final class QueryRounds<Q, R> {
         this.machine = machine;
         this.statuses = statuses;
         this.execution = machine.leaderExecution().orElse(null);
+        this.backlog = blocking == null || execution != null ? null : blocking.reads();
         this.waiters = new AppliedIndexWaiters(group, this::reached);
     }
 
@@ -94,8 +100,8 @@ final class QueryRounds<Q, R> {
         if (read instanceof PendingRead.Query<?, ?> query) {
             waiting.add(query);
             addedCount++;
-            if (blocking != null) {
-                blocking.reads().added(addedCount);
+            if (backlog != null) {
+                backlog.added(addedCount);
             }
             drain.wake();
         } else {
@@ -146,12 +152,11 @@ final class QueryRounds<Q, R> {
     /** A query that runs may take as long as it likes. */
     private void endWaitOfBegunReads() {
         PendingRead running = evaluated;
-        if (running != null && blocking != null) {
-            blocking.reads()
-                    .done(addedCount
-                            - waiting.size()
-                            + List.<PendingRead>copyOf(waiting).indexOf(running)
-                            + 1);
+        if (running != null && backlog != null) {
+            backlog.done(addedCount
+                    - waiting.size()
+                    + List.<PendingRead>copyOf(waiting).indexOf(running)
+                    + 1);
         }
     }
 
@@ -255,8 +260,8 @@ final class QueryRounds<Q, R> {
 
     private PendingRead take() {
         PendingRead read = waiting.remove();
-        if (blocking != null) {
-            blocking.reads().done(addedCount - waiting.size());
+        if (backlog != null) {
+            backlog.done(addedCount - waiting.size());
         }
         return read;
     }
