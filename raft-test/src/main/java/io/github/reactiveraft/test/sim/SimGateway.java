@@ -214,7 +214,9 @@ final class SimGateway implements ClientGateway, MemberReport.Source {
 
     @Override
     public Mono<List<MemberReport>> reports(@Nullable NodeId through) {
-        return query("report", gateway -> MemberReport.from(gateway, null));
+        // The member that is asked waits for the others for as long as a call may usually take.
+        return ask("report", SILENCE.multipliedBy(2), gateway -> MemberReport.from(gateway, null))
+                .onErrorMap(RaftException.class, SimGateway::ofQuestion);
     }
 
     @Override
@@ -281,24 +283,33 @@ final class SimGateway implements ClientGateway, MemberReport.Source {
 
     /** Asks a member if one answers, and else a node that is none. */
     private <T> Mono<T> inquire(String what, Function<ClientGateway, Mono<T>> asking) {
-        Mono<T> informed = links.binding().bestInformed().flatMap(best -> ask(NodeId.of(best.address()), what, asking));
+        Mono<T> informed =
+                links.binding().bestInformed().flatMap(best -> ask(NodeId.of(best.address()), what, SILENCE, asking));
         return pin.call(informed)
                 .switchIfEmpty(ask(what, asking))
                 .onErrorMap(RaftException.class, SimGateway::ofQuestion);
     }
 
     private <T> Mono<T> ask(String what, Function<ClientGateway, Mono<T>> asking) {
+        return ask(what, SILENCE, asking);
+    }
+
+    private <T> Mono<T> ask(String what, Duration timeout, Function<ClientGateway, Mono<T>> asking) {
         return pin.call(Mono.defer(() -> {
             NodeId chosen = links.choose();
             ClusterId id = pin.id();
-            return ask(chosen, what, gateway -> Mono.defer(() -> asking.apply(links.admitted(chosen, gateway, id))));
+            return ask(
+                    chosen,
+                    what,
+                    timeout,
+                    gateway -> Mono.defer(() -> asking.apply(links.admitted(chosen, gateway, id))));
         }));
     }
 
     /** Asks one node once. If no answer comes, the outcome is unknown. */
-    private <T> Mono<T> ask(NodeId chosen, String what, Function<ClientGateway, Mono<T>> asking) {
+    private <T> Mono<T> ask(NodeId chosen, String what, Duration timeout, Function<ClientGateway, Mono<T>> asking) {
         return links.call(chosen, new Question<>(what, true, server -> asking.apply(links.gateway(server))))
-                .timeout(SILENCE, world)
+                .timeout(timeout, world)
                 .onErrorMap(
                         TimeoutException.class,
                         silence -> new RaftException.OutcomeUnknown(chosen + " did not answer", null))

@@ -4,6 +4,7 @@ import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftLimits;
 import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.core.storage.StorageSettings;
+import io.github.reactiveraft.test.chaos.serving.LastingFaults;
 import io.github.reactiveraft.test.chaos.store.LsmMachine;
 import io.github.reactiveraft.test.chaos.store.MachineKind;
 import io.github.reactiveraft.test.chaos.store.MemoryDirectory;
@@ -192,7 +193,10 @@ public final class ChaosRun {
         }
         endWatches();
         if (adversary instanceof Nemesis) {
-            whileWatched(serving.client(), serving::addFaults);
+            List<LastingFaults> faults = new ArrayList<>();
+            whileWatched(serving.client(), () -> faults.add(serving.addFaults()));
+            faults.forEach(LastingFaults::end);
+            serving.checkProblems();
         }
         return clientChecks.judge();
     }

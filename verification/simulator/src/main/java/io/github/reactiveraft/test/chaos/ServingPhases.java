@@ -5,6 +5,7 @@ import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.api.RaftStatus;
 import io.github.reactiveraft.test.chaos.serving.LastingFaults;
+import io.github.reactiveraft.test.chaos.serving.ProblemCheck;
 import io.github.reactiveraft.test.chaos.serving.ServingCheck;
 import io.github.reactiveraft.test.chaos.serving.ServingGroup;
 import io.github.reactiveraft.test.sim.SimCluster;
@@ -49,8 +50,8 @@ final class ServingPhases<C, Q, R> {
         check(majority::contains);
     }
 
-    /** Gives the healed cluster {@link LastingFaults} for the rest of the run. */
-    void addFaults() {
+    /** Gives the healed cluster {@link LastingFaults} for the rest of the run, or until the result ends them. */
+    LastingFaults addFaults() {
         Set<NodeId> voters = cluster.checks().membership().voters();
         List<NodeId> running =
                 members().stream().map(RaftNode::id).filter(voters::contains).toList();
@@ -65,6 +66,23 @@ final class ServingPhases<C, Q, R> {
                 group.leader().map(RaftStatus::node),
                 CLIENT);
         check(faults::isSound);
+        return faults;
+    }
+
+    /** A member that has lost its data is a fault of its own. */
+    void checkProblems() {
+        List<Integer> members = machines.members();
+        if (members.size() == cluster.checks().membership().members().size()) {
+            RaftClient<C, Q, R> reader = cluster.client("reader", Duration.ofSeconds(10));
+            new ProblemCheck(
+                            cluster.simulation(),
+                            cluster.network(),
+                            members.stream().map(cluster.machines()::get).toList(),
+                            NodeId.of("reader"),
+                            ProblemCheck.ofNodes(reader.admin()),
+                            Mono.defer(() -> group.probe().apply(group.client())))
+                    .run();
+        }
     }
 
     private void check(Predicate<NodeId> isSound) {

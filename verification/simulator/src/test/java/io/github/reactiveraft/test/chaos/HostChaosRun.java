@@ -17,7 +17,9 @@ import io.github.reactiveraft.api.host.internal.CatalogCodecs;
 import io.github.reactiveraft.api.session.MemberReport;
 import io.github.reactiveraft.core.protocol.Quorum;
 import io.github.reactiveraft.test.chaos.serving.LastingFaults;
+import io.github.reactiveraft.test.chaos.serving.ProblemCheck;
 import io.github.reactiveraft.test.chaos.serving.ServingCheck;
+import io.github.reactiveraft.test.chaos.serving.ServingGroup;
 import io.github.reactiveraft.test.sim.SimHost;
 import io.github.reactiveraft.test.sim.SimHosts;
 import io.github.reactiveraft.test.sim.SimProcess;
@@ -35,6 +37,8 @@ import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
 
 /** One seed for a cluster of hosts: faults and operators for a while, and then everything has to converge. */
 final class HostChaosRun {
@@ -67,6 +71,8 @@ final class HostChaosRun {
             serveUnderNewFaults();
             converge();
             requireCompleteReport();
+            checkProblems();
+            converge();
             cluster.compareReplicas();
             failOver();
             return operator.workloads.stream().mapToInt(GroupWorkload::judge).sum();
@@ -280,6 +286,25 @@ final class HostChaosRun {
             }
             Finding.unless(simulation.elapsed().compareTo(end) < 0, () -> complaint + " within " + limit + ": " + left);
         }
+    }
+
+    private void checkProblems() {
+        HostClient reader = cluster.client("viewer");
+        Flux<Void> load =
+                Flux.fromIterable(operator.live()).map(GroupWorkload::serving).flatMap(HostChaosRun::probe);
+        new ProblemCheck(
+                        cluster.simulation(),
+                        cluster.network(),
+                        members(),
+                        NodeId.of("viewer"),
+                        ProblemCheck.ofHosts(reader),
+                        load.then())
+                .run();
+        reader.close().subscribe();
+    }
+
+    private static <C, Q, R> Mono<Void> probe(ServingGroup<C, Q, R> group) {
+        return group.probe().apply(group.client()).onErrorComplete(RaftException.class);
     }
 
     /** The report of a cluster at rest has every replica, raises no false alarm, and wakes no group. */

@@ -1,0 +1,200 @@
+package io.github.reactiveraft.test.chaos.serving;
+
+import io.github.reactiveraft.api.Diagnosis;
+import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.RaftAdmin;
+import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.host.HostAdmin;
+import io.github.reactiveraft.api.host.HostClient;
+import io.github.reactiveraft.api.host.Placement;
+import io.github.reactiveraft.api.host.internal.CatalogCodecs;
+import io.github.reactiveraft.api.host.internal.ClusterProblems;
+import io.github.reactiveraft.api.host.internal.SingleGroupReport;
+import io.github.reactiveraft.api.session.MemberReport;
+import io.github.reactiveraft.api.session.ProblemCode;
+import io.github.reactiveraft.api.session.Problems;
+import io.github.reactiveraft.api.session.Problems.Tree;
+import io.github.reactiveraft.test.sim.Firewall;
+import io.github.reactiveraft.test.sim.SimMachine;
+import io.github.reactiveraft.test.sim.SimNetwork;
+import io.github.reactiveraft.test.sim.SimProcess;
+import io.github.reactiveraft.test.sim.Simulation;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+import reactor.core.Disposable;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/**
+ * Checks the report that operators get: without a fault it has no problem, and with one fault it has one, which names
+ * the member with the fault.
+ *
+ * @param members all must run, and have no fault but wrong clocks
+ * @param reader the client that asks for the report
+ * @param load one round of commands
+ */
+public record ProblemCheck(
+        Simulation simulation,
+        SimNetwork network,
+        List<? extends SimMachine> members,
+        NodeId reader,
+        Mono<List<Tree>> report,
+        Mono<?> load) {
+
+    /** By then, every timeout that a fault causes has ended, and the elections are over. */
+    private static final Duration NOTICED = Duration.ofSeconds(12);
+
+    /** A pause is worth a warning for a while after it has ended. */
+    private static final Duration FORGOTTEN = Duration.ofSeconds(40);
+
+    private static final Duration ROUND = Duration.ofSeconds(1);
+    private static final Duration ANSWERED = Duration.ofSeconds(30);
+
+    /** One cause. */
+    public enum OneFault {
+        CRASH,
+        PAUSE,
+        ISOLATION,
+        NO_INCOMING_CONNECTIONS,
+        NO_OUTGOING_CONNECTIONS,
+        FULL_DISK,
+        STALLED_DISK;
+
+        /** The others are noticed only by a member that has to write, to grow a file, or to call its leader. */
+        boolean isAlwaysNoticed() {
+            return compareTo(NO_INCOMING_CONNECTIONS) <= 0;
+        }
+    }
+
+    /** The report of the command line for hosts. */
+    public static Mono<List<Tree>> ofHosts(HostClient client) {
+        RaftAdmin catalog =
+                client.group(HostAdmin.CATALOG_GROUP, new CatalogCodecs()).admin();
+        return catalog.diagnose()
+                .flatMap(own -> client.admin().placement().flatMap(placement -> of(catalog, placement, own)));
+    }
+
+    /** The same for single nodes. */
+    public static Mono<List<Tree>> ofNodes(RaftAdmin admin) {
+        Diagnosis none = new Diagnosis(Diagnosis.Cause.HEALTHY, List.of(), "");
+        return admin.memberStatuses()
+                .map(statuses -> SingleGroupReport.ofAnswers("main", statuses)
+                        .placement(Optional.empty(), none, Optional.empty()))
+                .flatMap(placement -> of(admin, placement, null));
+    }
+
+    private static Mono<List<Tree>> of(RaftAdmin admin, Placement placement, @Nullable Diagnosis catalog) {
+        return MemberReport.from(admin, null)
+                .map(MemberReport::encode)
+                .flatMapIterable(MemberReport::decode)
+                .collectMap(MemberReport::node, report -> report, TreeMap::new)
+                .map(reports -> Problems.arrange(ClusterProblems.of(placement, catalog, reports)));
+    }
+
+    /** With a random fault of a random member. */
+    public void run() {
+        RandomGenerator random = simulation.random("one fault");
+        requireNoProblem();
+        if (members.size() > 1) {
+            run(
+                    OneFault.values()[random.nextInt(OneFault.values().length)],
+                    members.get(random.nextInt(members.size())));
+        }
+    }
+
+    /** Repairs the fault in the end, and returns the problem if it was noticed. */
+    public Optional<Tree> run(OneFault fault, SimMachine victim) {
+        simulation.note(victim.id() + " gets the one fault " + fault);
+        // A member that is cut off cannot tell that from the death of all others, so the real client asks the leader.
+        network.firewall().block(reader, victim.id(), Firewall.Action.REJECT);
+        Runnable repair = inject(fault, victim);
+        Disposable commands = Flux.interval(Duration.ZERO, ROUND, simulation.scheduler())
+                .onBackpressureDrop()
+                .concatMap(round -> load.onErrorComplete(RaftException.class), 0)
+                .subscribe(done -> {}, simulation::fail);
+        simulation.advance(NOTICED);
+        List<Tree> found = await(
+                NOTICED,
+                "The one fault " + fault + " of " + victim.id() + " is not reported as its one problem",
+                trees -> trees.isEmpty()
+                        ? !fault.isAlwaysNoticed()
+                        : trees.size() == 1
+                                && victim.id().equals(trees.get(0).cause().member()));
+        commands.dispose();
+        repair.run();
+        network.firewall().open();
+        requireNoProblem();
+        return found.stream().findFirst();
+    }
+
+    private Runnable inject(OneFault fault, SimMachine victim) {
+        SimProcess process = victim.process().orElseThrow();
+        List<NodeId> all = members.stream().map(SimMachine::id).toList();
+        Firewall.Action action = simulation.seed() % 2 == 0 ? Firewall.Action.REJECT : Firewall.Action.DROP;
+        switch (fault) {
+            case CRASH -> victim.kill(false);
+            case PAUSE -> process.pause();
+            case ISOLATION ->
+                all.stream().filter(other -> !other.equals(victim.id())).forEach(other -> {
+                    network.link(victim.id(), other, false);
+                    network.link(other, victim.id(), false);
+                });
+            case NO_INCOMING_CONNECTIONS -> network.firewall().blockIncoming(victim.id(), action);
+            case NO_OUTGOING_CONNECTIONS -> network.firewall().blockOutgoing(victim.id(), action);
+            case FULL_DISK -> victim.fillDisks(true);
+            case STALLED_DISK -> process.stallFiles(true);
+        }
+        return switch (fault) {
+            case CRASH -> victim::start;
+            case PAUSE -> process::resume;
+            case FULL_DISK -> () -> victim.fillDisks(false);
+            case STALLED_DISK -> () -> process.stallFiles(false);
+            default -> () -> network.healAmong(all);
+        };
+    }
+
+    private void requireNoProblem() {
+        await(FORGOTTEN, "A cluster without a fault has problems", List::isEmpty);
+    }
+
+    private List<Tree> await(Duration limit, String complaint, Predicate<List<Tree>> isRight) {
+        Duration end = simulation.elapsed().plus(limit);
+        while (true) {
+            Optional<List<Tree>> found = ask();
+            if (found.filter(isRight).isPresent()) {
+                return found.get();
+            }
+            if (simulation.elapsed().compareTo(end) >= 0) {
+                throw new AssertionError(
+                        complaint + ": " + found.map(ProblemCheck::describe).orElse("there is no report"));
+            }
+            simulation.advance(ROUND);
+        }
+    }
+
+    private static String describe(List<Tree> trees) {
+        return trees.stream()
+                .map(tree -> "\n  " + tree.cause().code() + " " + tree.cause().subject() + " "
+                        + tree.cause().sentence())
+                .toList()
+                .toString();
+    }
+
+    private Optional<List<Tree>> ask() {
+        AtomicReference<@Nullable Optional<List<Tree>>> answer = new AtomicReference<>();
+        report.map(trees -> trees.stream()
+                        .filter(tree -> tree.cause().code() != ProblemCode.CLOCK)
+                        .toList())
+                .onErrorComplete(RaftException.class)
+                .singleOptional()
+                .subscribe(answer::set, simulation::fail);
+        simulation.runUntil(() -> answer.get() != null, ANSWERED);
+        return Optional.ofNullable(answer.get()).flatMap(found -> found);
+    }
+}

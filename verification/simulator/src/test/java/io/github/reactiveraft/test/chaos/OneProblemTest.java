@@ -1,0 +1,158 @@
+package io.github.reactiveraft.test.chaos;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.reactiveraft.api.ApplyContext;
+import io.github.reactiveraft.api.Codec;
+import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.RaftClient;
+import io.github.reactiveraft.api.StateMachine;
+import io.github.reactiveraft.api.host.GroupSpec;
+import io.github.reactiveraft.api.session.Problem;
+import io.github.reactiveraft.api.session.ProblemCode;
+import io.github.reactiveraft.api.session.Problems.Tree;
+import io.github.reactiveraft.core.storage.StorageSettings;
+import io.github.reactiveraft.test.HostCluster;
+import io.github.reactiveraft.test.chaos.serving.ProblemCheck;
+import io.github.reactiveraft.test.chaos.serving.ProblemCheck.OneFault;
+import io.github.reactiveraft.test.sim.SimCluster;
+import io.github.reactiveraft.test.sim.SimHosts;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.reactivestreams.Publisher;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/** Each fault of each member, under a load that makes it show. */
+class OneProblemTest {
+
+    private static final String LARGE = "x".repeat(50_000);
+    private static final GroupSpec ORDERS = GroupSpec.of("orders", "echo").withShards(4);
+    private static final Map<OneFault, List<ProblemCode>> CODES = Map.of(
+            OneFault.CRASH, List.of(ProblemCode.UNREACHABLE),
+            OneFault.PAUSE, List.of(ProblemCode.UNREACHABLE),
+            OneFault.ISOLATION, List.of(ProblemCode.UNREACHABLE),
+            OneFault.NO_INCOMING_CONNECTIONS, List.of(ProblemCode.ONE_WAY, ProblemCode.UNREACHABLE),
+            OneFault.NO_OUTGOING_CONNECTIONS, List.of(ProblemCode.ONE_WAY),
+            OneFault.FULL_DISK, List.of(ProblemCode.DISK_FULL),
+            OneFault.STALLED_DISK, List.of(ProblemCode.DISK_STALLED));
+
+    private static final class Echo implements StateMachine<String, String, String> {
+        @Override
+        public String apply(String command, ApplyContext<String> context) {
+            return "done";
+        }
+
+        @Override
+        public String query(String query) {
+            return query;
+        }
+
+        @Override
+        public Publisher<ByteBuffer> snapshot() {
+            return Flux.empty();
+        }
+
+        @Override
+        public Mono<Void> restore(Flux<ByteBuffer> chunks) {
+            return chunks.then();
+        }
+
+        @Override
+        public Codec<String> commandCodec() {
+            return Codec.utf8();
+        }
+
+        @Override
+        public Codec<String> queryCodec() {
+            return Codec.utf8();
+        }
+
+        @Override
+        public Codec<String> resultCodec() {
+            return Codec.utf8();
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void oneFaultOfANodeIsOneProblem(OneFault fault) {
+        SimCluster<String, String, String> cluster = SimCluster.of(
+                Echo::new,
+                spec -> spec.nodes(3)
+                        .seed(fault.ordinal())
+                        .disks(StorageSettings.defaults().withSegmentBytes(1 << 16)));
+        cluster.startAll();
+        RaftClient<String, String, String> writer = cluster.client("writer", Duration.ofSeconds(5));
+        ProblemCheck check = new ProblemCheck(
+                cluster.simulation(),
+                cluster.network(),
+                cluster.machines(),
+                NodeId.of("reader"),
+                ProblemCheck.ofNodes(
+                        cluster.client("reader", Duration.ofSeconds(5)).admin()),
+                Mono.defer(() -> writer.submit(LARGE)));
+        cluster.advance(Duration.ofSeconds(5));
+
+        cluster.machines().forEach(victim -> expect(fault, check.run(fault, victim)));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void oneFaultOfAHostIsOneProblem(OneFault fault) {
+        SimHosts cluster = hosts(fault.ordinal()).simulator();
+        List<RaftClient<String, String, String>> writers = ORDERS.groupNames().stream()
+                .map(name -> cluster.client("writer" + name.charAt(7)).group(name, new Echo()))
+                .toList();
+        ProblemCheck check = new ProblemCheck(
+                cluster.simulation(),
+                cluster.network(),
+                cluster.hosts(),
+                NodeId.of("reader"),
+                ProblemCheck.ofHosts(cluster.client("reader")),
+                Flux.fromIterable(writers)
+                        .flatMap(writer -> writer.submit(LARGE))
+                        .then());
+
+        cluster.hosts().forEach(victim -> expect(fault, check.run(fault, victim)));
+    }
+
+    private static void expect(OneFault fault, Optional<Tree> found) {
+        assertThat(found.map(tree -> tree.cause().code())).get().isIn(CODES.get(fault));
+    }
+
+    @Test
+    void groupsWithoutALeaderAreListedUnderEachDeadHost() {
+        HostCluster hosts = hosts(1);
+        hosts.crash("h2");
+        hosts.crash("h3");
+        hosts.advance(Duration.ofSeconds(15));
+        List<Tree> found = new ArrayList<>();
+
+        ProblemCheck.ofHosts(hosts.simulator().client("reader")).subscribe(found::addAll);
+        hosts.advance(Duration.ofSeconds(30));
+
+        assertThat(found)
+                .extracting(tree -> String.valueOf(tree.cause().member()))
+                .containsExactly("h2", "h3");
+        assertThat(found)
+                .allSatisfy(tree -> assertThat(tree.consequences())
+                        .filteredOn(problem -> problem.severity() == Problem.Severity.OUTAGE)
+                        .extracting(Problem::group)
+                        .containsExactlyElementsOf(ORDERS.groupNames()));
+    }
+
+    private static HostCluster hosts(long seed) {
+        HostCluster hosts = HostCluster.simulated(Map.of("echo", group -> new Echo()), spec -> spec.seed(seed));
+        hosts.createGroup(ORDERS).block();
+        hosts.awaitBalance().block();
+        return hosts;
+    }
+}
