@@ -115,7 +115,7 @@ public interface StateMachine<C, Q, R> extends Codecs<C, Q, R> {
      * Returns the newest command version that this member lets the cluster switch to while the setting
      * {@code max-feature-level} holds the node at the given level. Override it only for a state machine that is
      * released together with this library, so that this one setting keeps a rollback of both possible. The member still
-     * applies every version up to {@link #commandVersion}. The node calls this once, when it starts.
+     * applies every version up to {@link #commandVersion}. The node calls this often, and on any thread.
      */
     default int commandVersionAt(int featureLevel) {
         return commandVersion();

@@ -7,6 +7,7 @@ import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.api.host.GroupId;
 import io.github.reactiveraft.api.host.GroupSpec;
 import io.github.reactiveraft.api.host.RaftHost;
+import io.github.reactiveraft.api.session.LibraryFeature;
 import io.github.reactiveraft.api.session.UserCodeGuard;
 import io.github.reactiveraft.api.spi.HostTransport;
 import io.github.reactiveraft.api.spi.LogStorage;
@@ -29,7 +30,6 @@ import io.github.reactiveraft.core.host.internal.replica.TurnQueue;
 import io.github.reactiveraft.core.runtime.IoLane;
 import io.github.reactiveraft.core.runtime.RunningNode;
 import io.github.reactiveraft.core.runtime.StepObserver;
-import io.github.reactiveraft.core.runtime.internal.identity.ClusterOptions;
 import io.github.reactiveraft.core.storage.HostStorage;
 import io.github.reactiveraft.core.storage.internal.file.StorageErrors;
 import io.github.reactiveraft.core.storage.internal.journal.HostJournal;
@@ -190,7 +190,7 @@ public final class HostServer {
      * @throws IllegalArgumentException if the level is below 1, because groups need their ids
      */
     public HostServer maxFeatureLevel(int level) {
-        if (level < ClusterOptions.LEVEL_WITH_ID) {
+        if (level < LibraryFeature.CLUSTER_ID.level()) {
             throw new IllegalArgumentException("A host needs feature level 1 or more, but it is " + level);
         }
         return with(next -> next.node.options = next.node.options.withMaxFeatureLevel(level));

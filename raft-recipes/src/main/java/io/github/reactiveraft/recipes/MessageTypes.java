@@ -1,5 +1,6 @@
 package io.github.reactiveraft.recipes;
 
+import io.github.reactiveraft.api.session.LibraryFeature;
 import java.util.List;
 
 /** The kinds of messages, and the results that all recipes share. Each message is a record listed in {@link Schema}. */
@@ -47,7 +48,7 @@ final class MessageTypes {
     interface SecondVersion<R extends RecipeMessage> extends Command<R> {
         @Override
         default int version() {
-            return 2;
+            return LibraryFeature.REVOCATIONS_AND_TRANSACTIONS.version();
         }
     }
 

@@ -6,6 +6,7 @@ import io.github.reactiveraft.api.HeapBudget;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.api.Wakeup;
+import io.github.reactiveraft.api.session.LibraryFeature;
 import io.github.reactiveraft.recipes.MessageTypes.Command;
 import io.github.reactiveraft.recipes.MessageTypes.Event;
 import io.github.reactiveraft.recipes.MessageTypes.Query;
@@ -35,8 +36,6 @@ public final class RecipeMachine
     /** What is due within so many milliseconds shares one entry of the log. */
     private static final long TICK_MILLIS = 10;
 
-    private static final int NEWEST_VERSION = 3;
-
     private final int commandVersion;
     private volatile HeapBudget budget = HeapBudget.UNLIMITED;
     private RecipeState store = emptyStore();
@@ -44,7 +43,7 @@ public final class RecipeMachine
 
     /** Creates a state machine without any data. */
     public RecipeMachine() {
-        this(NEWEST_VERSION);
+        this(LibraryFeature.Part.RECIPES.versionAt(LibraryFeature.LATEST_LEVEL));
     }
 
     /** A machine that understands no command version above this one. */
@@ -64,7 +63,7 @@ public final class RecipeMachine
 
     @Override
     public int commandVersionAt(int featureLevel) {
-        return featureLevel < commandVersion ? featureLevel + 1 : commandVersion;
+        return Math.min(commandVersion, LibraryFeature.Part.RECIPES.versionAt(featureLevel));
     }
 
     @Override

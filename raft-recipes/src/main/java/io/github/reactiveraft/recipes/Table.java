@@ -1,5 +1,6 @@
 package io.github.reactiveraft.recipes;
 
+import io.github.reactiveraft.api.session.LibraryFeature;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -84,7 +85,8 @@ abstract sealed class Table<R extends Row> permits HeapRows, DiskRows {
 
     /** Removes up to so many rows whose time has come, the oldest first. */
     void expire(RecipeState store, int most) {
-        long bytesLeft = store.version() < 3 ? Long.MAX_VALUE : MOST_EXPIRED_BYTES;
+        long bytesLeft =
+                store.version() < LibraryFeature.EXPIRY_IN_STEPS.version() ? Long.MAX_VALUE : MOST_EXPIRED_BYTES;
         for (int count = 0; count < most && bytesLeft > 0 && nextExpiry() <= store.now(); count++) {
             R row = byExpiry().iterator().next();
             bytesLeft -= row.valueBytes();

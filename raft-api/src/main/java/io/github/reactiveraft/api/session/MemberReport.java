@@ -36,13 +36,13 @@ public record MemberReport(
         List<Problem> problems,
         boolean hasCodes) {
 
-    public static final String RELEASE = "0.6";
+    public static final String RELEASE = LibraryFeature.RELEASES.get(LibraryFeature.RELEASES.size() - 1);
 
     /** The last release that lacks the latest feature level. */
-    public static final String PREVIOUS_RELEASE = "0.4";
+    public static final String PREVIOUS_RELEASE = LibraryFeature.lastReleaseBelowLatestLevel();
 
     /** The highest feature level of this release. */
-    public static final int LATEST_LEVEL = 3;
+    public static final int LATEST_LEVEL = LibraryFeature.LATEST_LEVEL;
 
     /** A gateway or an admin that can ask for reports. */
     public interface Source {

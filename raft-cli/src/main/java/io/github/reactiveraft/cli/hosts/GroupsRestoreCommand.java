@@ -7,7 +7,7 @@ import io.github.reactiveraft.api.host.HostAdmin;
 import io.github.reactiveraft.api.host.Placement;
 import io.github.reactiveraft.api.host.internal.CatalogCodecs;
 import io.github.reactiveraft.api.session.Fields;
-import io.github.reactiveraft.api.session.MemberReport;
+import io.github.reactiveraft.api.session.LibraryFeature;
 import io.github.reactiveraft.cli.backup.BackupManifest;
 import io.github.reactiveraft.cli.connection.ClusterReport;
 import io.github.reactiveraft.cli.connection.Hosts;
@@ -105,7 +105,7 @@ final class GroupsRestoreCommand extends HostClusterCommand {
                     .onErrorReturn(
                             RaftException.NewerVersion.class,
                             "Repeat this command when all hosts run, and allow feature level "
-                                    + CatalogCodecs.FORMER_NAMES));
+                                    + LibraryFeature.FORMER_NAMES.level()));
             if (!refusal.equals(CatalogCodecs.DONE)) {
                 tell(name + " is restored, but clients that name no group do not reach it. " + refusal);
                 return ExitCodes.REFUSED;
@@ -172,13 +172,14 @@ final class GroupsRestoreCommand extends HostClusterCommand {
         int level = levels.stream().reduce(UNKNOWN_LEVEL, Math::max);
         boolean isHeldBack = false;
         for (ClusterReport.Member host : await(hosts.report()).members()) {
-            int allowed = host.maxLevel() < 0 ? MemberReport.LATEST_LEVEL - 1 : host.maxLevel();
+            // Every later release tells its level.
+            int allowed = host.maxLevel() < 0 ? LibraryFeature.levelOf("0.4") : host.maxLevel();
             if (host.release() != null && level > allowed) {
                 throw refused(
                         "The backup needs feature level " + level + ", which " + host.name()
                                 + " does not allow, so nothing was restored: use an older backup, or finish the upgrade, after which there is no rollback");
             }
-            isHeldBack |= allowed < MemberReport.LATEST_LEVEL && (level > allowed || levels.contains(UNKNOWN_LEVEL));
+            isHeldBack |= allowed < LibraryFeature.LATEST_LEVEL && (level > allowed || levels.contains(UNKNOWN_LEVEL));
         }
         if (isHeldBack) {
             tell(

@@ -1,6 +1,7 @@
 package io.github.reactiveraft.tables.internal.machine;
 
 import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.session.LibraryFeature;
 import io.github.reactiveraft.tables.Transaction;
 import io.github.reactiveraft.tables.internal.json.InvalidValueException;
 import io.github.reactiveraft.tables.internal.json.Json;
@@ -28,7 +29,8 @@ record CommandCheck(Binding binding, boolean logsWrites) {
             String name = Json.tagOf(keyed.command());
             Signature ofOperator = CommandRunner.OF_OPERATORS.get(name);
             if (!logsWrites && (keyed.key() != null || ofOperator != null || ConsumerCommands.versionOf(name) > 1)) {
-                throw new RaftException.NewerVersion("The cluster is not at feature level " + ServiceExecution.VERSION
+                throw new RaftException.NewerVersion("The cluster is not at feature level "
+                        + LibraryFeature.LOGGED_WRITES.level()
                         + ", so it has no idempotency keys, no failed work and no holds" + Outcomes.NOT_YET_TEXT);
             }
             if (keyed.key() != null && name.startsWith(BuiltIn.PREFIX)) {

@@ -1,6 +1,7 @@
 package io.github.reactiveraft.tables.internal.machine;
 
 import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.session.LibraryFeature;
 import io.github.reactiveraft.tables.Refusal;
 import io.github.reactiveraft.tables.Transaction;
 import io.github.reactiveraft.tables.internal.json.InvalidValueException;
@@ -73,12 +74,12 @@ final class CommandRunner {
         } catch (InvalidValueException malformed) {
             throw new RaftException.Rejected(String.valueOf(malformed.getMessage()), malformed);
         }
-        if (draft.version
-                < (builtIn instanceof BuiltIn.Drop
-                        ? ServiceExecution.THIRD_VERSION
-                        : ConsumerCommands.versionOf(name))) {
+        int needed = builtIn instanceof BuiltIn.Drop
+                ? LibraryFeature.SUSPENSION_AFTER_ROLLBACK.version()
+                : ConsumerCommands.versionOf(name);
+        if (draft.version < needed) {
             throw new RaftException.NewerVersion(
-                    "The cluster is not at feature level " + ServiceExecution.THIRD_VERSION + Outcomes.NOT_YET_TEXT);
+                    "The cluster is not at feature level " + needed + Outcomes.NOT_YET_TEXT);
         }
         boolean isBusy = state.binding().schema().revision() == 0 || state.isMigratingAll();
         if (builtIn == null && keyed.key() == null && !isBusy) {
@@ -152,7 +153,7 @@ final class CommandRunner {
         }
         Schema schema = state.binding().schema();
         if (!isNew
-                && draft.version >= ServiceExecution.THIRD_VERSION
+                && draft.version >= LibraryFeature.COMPACT_KEYS.version()
                 && schema.keyRetentionMillis().isEmpty()) {
             draft.bind(schema.withLimits(
                     schema.quota(), Optional.of(state.definition().keyRetentionMillis())));

@@ -1,5 +1,6 @@
 package io.github.reactiveraft.tables.internal.machine;
 
+import io.github.reactiveraft.api.session.LibraryFeature;
 import io.github.reactiveraft.tables.Range;
 import io.github.reactiveraft.tables.Refusal;
 import io.github.reactiveraft.tables.Row;
@@ -59,9 +60,9 @@ public final class ConsumerCommands {
     /** The command version that has brought a command. */
     public static int versionOf(String name) {
         if (name.equals(SETTLE.name())) {
-            return ServiceExecution.THIRD_VERSION;
+            return LibraryFeature.PARALLEL_EFFECTS.version();
         }
-        return name.equals(REPORT.name()) ? ServiceExecution.VERSION : 1;
+        return name.equals(REPORT.name()) ? LibraryFeature.LOGGED_WRITES.version() : 1;
     }
 
     /** The number of the first event in an outbox. */

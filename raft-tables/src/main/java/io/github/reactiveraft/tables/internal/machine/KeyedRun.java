@@ -1,6 +1,7 @@
 package io.github.reactiveraft.tables.internal.machine;
 
 import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.session.LibraryFeature;
 import io.github.reactiveraft.tables.Refusal;
 import io.github.reactiveraft.tables.Transaction;
 import io.github.reactiveraft.tables.internal.json.Hashes;
@@ -182,7 +183,7 @@ final class KeyedRun {
     }
 
     private void keepUnder(Optional<String> second, BuiltIn.KeptOutcome kept, PendingTransaction tx) {
-        if (draft.version < ServiceExecution.THIRD_VERSION) {
+        if (draft.version < LibraryFeature.COMPACT_KEYS.version()) {
             LegacyKeys.keep(key, delivery, kept, tx);
             second.ifPresent(other -> LegacyKeys.keep(other, null, kept, tx));
         } else {

@@ -2,6 +2,7 @@ package io.github.reactiveraft.tables.internal.machine;
 
 import io.github.reactiveraft.api.HeapBudget;
 import io.github.reactiveraft.api.LeaderExecution;
+import io.github.reactiveraft.api.session.LibraryFeature;
 import io.github.reactiveraft.tables.internal.protocol.JsonMessage;
 import io.github.reactiveraft.tables.internal.protocol.Outcomes;
 import io.github.reactiveraft.tables.internal.schema.Definition;
@@ -18,12 +19,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Lets the leader of a service run its handlers (ADR 0058). */
 final class ServiceExecution implements LeaderExecution {
-
-    /** The command version from which on the log holds writes, and the feature level that allows it. */
-    static final int VERSION = 2;
-
-    /** Likewise for small idempotency keys, consumers that work in parallel, and the suspension after a rollback. */
-    static final int THIRD_VERSION = 3;
 
     static final String TOO_LARGE_TEXT =
             "The request or its answer is too large for the heap of a member: send or ask for less at once, or raise -Xmx on the members";
@@ -83,7 +78,7 @@ final class ServiceExecution implements LeaderExecution {
     }
 
     boolean isSwitchedOn() {
-        return version >= VERSION;
+        return version >= LibraryFeature.LOGGED_WRITES.version();
     }
 
     /** The command version in force. */
@@ -102,12 +97,12 @@ final class ServiceExecution implements LeaderExecution {
 
     @Override
     public int commandVersion() {
-        return VERSION;
+        return LibraryFeature.LOGGED_WRITES.version();
     }
 
     @Override
     public void switchedOn() {
-        switchedOn(VERSION);
+        switchedOn(commandVersion());
     }
 
     @Override
@@ -123,7 +118,7 @@ final class ServiceExecution implements LeaderExecution {
 
     @Override
     public boolean isRolledBack() {
-        return isRolledBack && version >= THIRD_VERSION;
+        return isRolledBack && version >= LibraryFeature.SUSPENSION_AFTER_ROLLBACK.version();
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.github.reactiveraft.api.LeaderExecution;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.api.Wakeup;
+import io.github.reactiveraft.api.session.LibraryFeature;
 import io.github.reactiveraft.tables.ServiceMessage;
 import io.github.reactiveraft.tables.Transaction;
 import io.github.reactiveraft.tables.internal.json.RecordType;
@@ -195,12 +196,12 @@ public final class ServiceMachine
 
     @Override
     public int commandVersion() {
-        return ServiceExecution.THIRD_VERSION;
+        return commandVersionAt(LibraryFeature.LATEST_LEVEL);
     }
 
     @Override
     public int commandVersionAt(int featureLevel) {
-        return Math.max(1, Math.min(featureLevel, commandVersion()));
+        return LibraryFeature.Part.SERVICES.versionAt(featureLevel);
     }
 
     @Override
@@ -257,7 +258,8 @@ public final class ServiceMachine
 
     private String whyCommandsAreLogged() {
         return isExecutionKnown
-                ? "log writes instead of commands, when all members allow feature level " + ServiceExecution.VERSION
+                ? "log writes instead of commands, when all members allow feature level "
+                        + LibraryFeature.LOGGED_WRITES.level()
                 : "log writes instead of commands. " + HIDDEN_BY_WRAPPER;
     }
 

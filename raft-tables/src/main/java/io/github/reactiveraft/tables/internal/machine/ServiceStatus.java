@@ -1,5 +1,6 @@
 package io.github.reactiveraft.tables.internal.machine;
 
+import io.github.reactiveraft.api.session.LibraryFeature;
 import io.github.reactiveraft.tables.Table;
 import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
 import io.github.reactiveraft.tables.internal.schema.Definition;
@@ -36,7 +37,7 @@ record ServiceStatus(ServiceState state, int version, Supplier<String> whyComman
                 state.position().index(),
                 size(outbox.table()),
                 isLeased,
-                version >= ServiceExecution.THIRD_VERSION);
+                version >= LibraryFeature.PARALLEL_EFFECTS.version());
     }
 
     private long size(Table<?, ?> table) {
@@ -134,7 +135,7 @@ record ServiceStatus(ServiceState state, int version, Supplier<String> whyComman
         if (state.binding().isRolledBack()) {
             warnings.add(
                     "The schema of a later release is in force. Its unique indexes and features are suspended when all members run this release, at feature level "
-                            + ServiceExecution.THIRD_VERSION);
+                            + LibraryFeature.SUSPENSION_AFTER_ROLLBACK.level());
         }
         state.binding().schema().stored().keySet().stream()
                 .filter(state.binding()::isLeftOver)

@@ -1,5 +1,6 @@
 package io.github.reactiveraft.tables.internal.machine;
 
+import io.github.reactiveraft.api.session.LibraryFeature;
 import io.github.reactiveraft.tables.Refusal;
 import io.github.reactiveraft.tables.Table;
 import io.github.reactiveraft.tables.internal.json.Hashes;
@@ -37,7 +38,8 @@ record WrittenRows(Draft draft) {
 
     /** Before a failed row is listed. If others are listed already, it is too late for a complete list. */
     void begin() {
-        if (draft.version >= ServiceExecution.THIRD_VERSION && !Migrations.hasFailedRows(draft.state)) {
+        if (draft.version >= LibraryFeature.CONFLICTS_OF_FAILED_ROWS.version()
+                && !Migrations.hasFailedRows(draft.state)) {
             draft.put(OwnTables.WRITTEN, TableDefinition.opaqueRow(NOTHING, NOTHING, SortedRows.NEVER));
         }
     }

@@ -5,6 +5,7 @@ import io.github.reactiveraft.api.Chunks;
 import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.api.host.internal.CatalogCodecs;
+import io.github.reactiveraft.api.session.LibraryFeature;
 import java.nio.ByteBuffer;
 import java.util.function.UnaryOperator;
 import org.reactivestreams.Publisher;
@@ -31,15 +32,17 @@ public final class CatalogMachine extends CatalogCodecs implements StateMachine<
         return catalog;
     }
 
+    /** Every level raises it, because the hosts learn from it which level all of them have allowed. */
     @Override
     public int commandVersion() {
-        return FORMER_NAMES;
+        return LibraryFeature.LATEST_LEVEL;
     }
 
     /** A host that knows only command version 1 could not follow a catalog that has adopted a group. */
     @Override
     public int commandVersionAt(int featureLevel) {
-        return Math.max(catalog.adopted().isPresent() ? FULL_SPECS : 1, Math.min(featureLevel, FORMER_NAMES));
+        int least = catalog.adopted().isPresent() ? LibraryFeature.FULL_GROUP_SPECS.version() : 1;
+        return Math.max(least, Math.min(featureLevel, commandVersion()));
     }
 
     @Override

@@ -1,19 +1,15 @@
 package io.github.reactiveraft.core.runtime.internal.identity;
 
+import io.github.reactiveraft.api.session.LibraryFeature;
+
 /**
  * How a node bootstraps a cluster, and which features it switches on. Set by
  * {@link io.github.reactiveraft.core.RaftServer}. Immutable.
  */
 public final class ClusterOptions {
 
-    /** From this feature level on, clusters have an id. Handshakes tell no higher one. */
-    public static final int LEVEL_WITH_ID = 1;
-
-    /** The feature level of this release. What it adds is switched on by the command versions of state machines. */
-    public static final int FEATURE_LEVEL = 3;
-
     /** A majority of the initial members bootstraps the cluster, and all features are switched on. */
-    public static final ClusterOptions DEFAULTS = new ClusterOptions(false, FEATURE_LEVEL);
+    public static final ClusterOptions DEFAULTS = new ClusterOptions(false, LibraryFeature.LATEST_LEVEL);
 
     private final boolean isBootstrapStrict;
     private final int maxFeatureLevel;
@@ -37,7 +33,7 @@ public final class ClusterOptions {
         if (level < 0) {
             throw new IllegalArgumentException("A feature level is 0 or more, but is " + level);
         }
-        return new ClusterOptions(isBootstrapStrict, Math.min(level, FEATURE_LEVEL));
+        return new ClusterOptions(isBootstrapStrict, Math.min(level, LibraryFeature.LATEST_LEVEL));
     }
 
     /** Whether a cluster is bootstrapped only when all initial members answer and are empty. */

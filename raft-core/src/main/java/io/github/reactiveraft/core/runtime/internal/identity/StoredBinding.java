@@ -3,6 +3,7 @@ package io.github.reactiveraft.core.runtime.internal.identity;
 import io.github.reactiveraft.api.ClusterIdentity;
 import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.api.model.Recovered;
+import io.github.reactiveraft.api.session.LibraryFeature;
 import io.github.reactiveraft.api.spi.ClusterIdentityStorage;
 import io.github.reactiveraft.api.spi.LogStorage;
 import io.github.reactiveraft.core.protocol.ClusterBindingState;
@@ -24,7 +25,8 @@ public final class StoredBinding {
     public static ClusterBindingState read(NodeParts parts, Recovered recovered, ClusterOptions settings) {
         Optional<ClusterIdentityStorage> storage = parts.storage().clusterIdentity();
         boolean carriesMessages = parts.transport().carriesMessages();
-        int supported = storage.isPresent() ? ClusterOptions.LEVEL_WITH_ID : 0;
+        // Handshakes tell no higher level: command versions switch on what the later ones add.
+        int supported = storage.isPresent() ? LibraryFeature.CLUSTER_ID.level() : 0;
         int allowed = carriesMessages ? Math.min(supported, settings.maxFeatureLevel()) : 0;
         ClusterBindingState unbound = ClusterBindingState.unbound(
                 recovered.incarnation().drawn(),

@@ -7,6 +7,7 @@ import io.github.reactiveraft.api.RaftStatus;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.api.model.RaftResponse.Forwarded;
+import io.github.reactiveraft.api.session.LibraryFeature;
 import io.github.reactiveraft.api.session.MemberReport;
 import io.github.reactiveraft.api.session.Problem;
 import io.github.reactiveraft.api.spi.PeerReply;
@@ -30,7 +31,6 @@ import java.util.SortedMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -97,7 +97,7 @@ public final class Reporter {
 
     private int maxLevel() {
         return Math.min(
-                MemberReport.LATEST_LEVEL, loop.view().binding().options().maxLevel());
+                LibraryFeature.LATEST_LEVEL, loop.view().binding().options().maxLevel());
     }
 
     Mono<List<MemberReport>> ofAllMembers() {
@@ -167,12 +167,7 @@ public final class Reporter {
         RaftStatus status = publisher.status();
         NodeProblems problems = diagnosis.problems();
         int inForce = replica.commandVersion();
-        int level = replica.cluster() == null
-                ? 0
-                : IntStream.range(1, MemberReport.LATEST_LEVEL)
-                        .filter(each -> replica.allowedVersion(each) >= inForce)
-                        .findFirst()
-                        .orElse(MemberReport.LATEST_LEVEL);
+        int level = LibraryFeature.levelInUse(replica.cluster() != null, inForce, replica::allowedVersion);
         return new MemberReport.Replica(
                 group.settings().group(),
                 status.role(),
