@@ -14,13 +14,14 @@ import io.github.reactiveraft.transport.rsocket.internal.PrintableText;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.StringJoiner;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 
 @Command(
         name = "versions",
         description =
-                "Shows each member's release and command version, who holds the feature switch back, and whether a rollback is possible.")
+                "Shows each member's release and command version, who holds the feature switch back, and whether the library and the application can be rolled back.")
 public final class VersionsCommand extends ConnectedCommand {
 
     private boolean isDenied;
@@ -35,7 +36,7 @@ public final class VersionsCommand extends ConnectedCommand {
         // Whether a rollback is possible depends on all groups, whichever one is named.
         return onHosts(
                         hosts -> {
-                            Optional<ClusterReport> report = Optional.of(await(hosts.report()));
+                            Optional<Supplier<ClusterReport>> report = Optional.of(() -> await(hosts.report()));
                             return isGroupGiven()
                                             || hosts.placement().mainGroup().isPresent()
                                     ? connected(ANY_BYTES, group -> show(group, report))
@@ -55,10 +56,11 @@ public final class VersionsCommand extends ConnectedCommand {
                                                 .memberStatuses()
                                                 .onErrorComplete(RaftException.Denied.class)
                                                 .blockOptional()
-                                                .map(members -> reportOf(client, members)))));
+                                                .map(members -> () -> reportOf(client, members)))));
     }
 
-    private int show(RaftClient<?, ?, ?> group, Optional<ClusterReport> report) {
+    /** @param report is asked last, because the question for the versions makes the leader switch if it can */
+    private int show(RaftClient<?, ?, ?> group, Optional<Supplier<ClusterReport>> report) {
         CommandVersions versions = group.admin()
                 .commandVersions()
                 .onErrorComplete(failure -> failure instanceof RaftException.Unavailable
@@ -66,7 +68,7 @@ public final class VersionsCommand extends ConnectedCommand {
                         && !String.valueOf(failure.getMessage()).contains("knows no group"))
                 .block();
         if (versions == null) {
-            Upgrade known = Upgrade.of(report.orElseThrow());
+            Upgrade known = Upgrade.of(report.orElseThrow().get());
             print(
                     known,
                     String.join(
@@ -77,7 +79,7 @@ public final class VersionsCommand extends ConnectedCommand {
         }
         TextTable table = new TextTable("NODE", "UNDERSTANDS");
         versions.understood().forEach((node, version) -> table.add(node, version == 0 ? "no answer" : version));
-        Optional<Upgrade> upgrade = report.map(Upgrade::of);
+        Optional<Upgrade> upgrade = report.map(Supplier::get).map(Upgrade::of);
         StringJoiner text = new StringJoiner(System.lineSeparator())
                 .add("Version " + versions.inForce() + " is in force")
                 .add(table.toString());

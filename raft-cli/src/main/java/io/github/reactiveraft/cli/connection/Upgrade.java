@@ -1,71 +1,124 @@
 package io.github.reactiveraft.cli.connection;
 
-import static io.github.reactiveraft.api.session.MemberReport.LATEST_LEVEL;
+import static io.github.reactiveraft.api.session.LibraryFeature.LATEST_LEVEL;
+import static io.github.reactiveraft.api.session.LibraryFeature.RELEASES;
 
 import io.github.reactiveraft.api.Role;
-import io.github.reactiveraft.api.session.MemberReport;
+import io.github.reactiveraft.api.session.ApplicationSwitch;
+import io.github.reactiveraft.api.session.LibraryFeature;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far the upgrade of a cluster is.
+ * How far the upgrade of a cluster is. A Boolean is null if a replica that may have switched has not told.
  *
  * @param releases the members that run each
  * @param featureLevel the highest whose features any group uses; -1 if no member tells it
  * @param heldBackBy one sentence for each reason why a switch has to wait
- * @param canRollBack to the last release that lacks the latest level; null if a replica that may have switched has not
- *     told
+ * @param canRollBack to the last release that lacks the latest level, unless the application has switched for good
+ * @param canRollBackLibrary by release, from the one before this back to the last that lacks the latest level
  */
 public record Upgrade(
         SortedMap<String, List<String>> releases,
         int featureLevel,
         List<String> heldBackBy,
-        @Nullable Boolean canRollBack) {
+        @Nullable Boolean canRollBack,
+        Map<String, @Nullable Boolean> canRollBackLibrary,
+        @Nullable Boolean canRollBackApplication,
+        List<Switch> applicationSwitches) {
+
+    private static final String SILENT = "unknown";
+    private static final Set<String> WITHOUT_APPLICATION_SWITCHES = Set.of("before 0.5", "0.5");
+    private static final int MAX_NAMED_GROUPS = 5;
+
+    /** The latest switch of a group's application, with its command version or the revision of its schema. */
+    public record Switch(String group, ApplicationSwitch type, long version) {
+
+        private String sentence() {
+            String never = "The application cannot be rolled back to a release from before ";
+            return switch (type) {
+                case COMMAND_VERSION -> never + "its command version " + version;
+                case FINAL_SCHEMA -> never + "revision " + version + " of its schema";
+                case REVOCABLE_SCHEMA ->
+                    "The application can be rolled back from revision " + version
+                            + " of its schema, but not past a migration or retirement";
+            };
+        }
+    }
 
     public static Upgrade of(ClusterReport report) {
-        SortedMap<String, List<String>> releases = new TreeMap<>();
-        Set<String> holders = new LinkedHashSet<>();
-        int level = report.groups().stream()
-                .mapToInt(ClusterReport.Group::level)
-                .max()
-                .orElse(-1);
-        for (ClusterReport.Member member : report.members()) {
-            releases.computeIfAbsent(
-                            Objects.requireNonNullElse(member.release(), "unknown"), first -> new ArrayList<>())
-                    .add(member.name());
-            if (member.release() == null && report.groups().stream().anyMatch(ClusterReport.Group::awaitsSwitch)) {
-                holders.add(member.name() + " does not answer");
-            } else if (member.release() != null && member.maxLevel() < LATEST_LEVEL) {
-                holders.add(member.name()
-                        + (member.maxLevel() < 0
-                                ? " runs a release " + member.release()
-                                : " has max-feature-level " + member.maxLevel()));
-            }
-        }
-        report.groups().forEach(group -> addHolders(group, holders));
+        SortedMap<String, List<String>> releases = report.members().stream()
+                .collect(Collectors.groupingBy(
+                        member -> Objects.requireNonNullElse(member.release(), SILENT),
+                        TreeMap::new,
+                        Collectors.mapping(ClusterReport.Member::name, Collectors.toList())));
+        List<String> silent = releases.getOrDefault(SILENT, List.of());
         boolean isKnown = report.groups().stream()
-                .allMatch(group -> group.replicas().stream()
-                                .noneMatch(replica -> releases.getOrDefault("unknown", List.of())
-                                        .contains(replica.member()))
+                .allMatch(group -> group.replicas().stream().noneMatch(replica -> silent.contains(replica.member()))
                         || group.replicas().stream().anyMatch(replica -> replica.role() == Role.LEADER));
+        int level =
+                report.groups().stream().mapToInt(ClusterReport.Group::level).reduce(-1, Math::max);
+        String last = LibraryFeature.lastReleaseBelowLatestLevel();
+        Map<String, @Nullable Boolean> library = new LinkedHashMap<>();
+        for (int index = RELEASES.size() - 2; index >= RELEASES.indexOf(last); index--) {
+            int highest = LibraryFeature.levelOf(RELEASES.get(index));
+            library.put(RELEASES.get(index), verdict(level > highest, isKnown || highest == LATEST_LEVEL));
+        }
+        List<Switch> switches =
+                report.groups().stream().flatMap(Upgrade::switchesOf).toList();
+        boolean isFinal = switches.stream().anyMatch(one -> one.type() != ApplicationSwitch.REVOCABLE_SCHEMA);
+        boolean isTold = releases.keySet().stream().noneMatch(WITHOUT_APPLICATION_SWITCHES::contains);
         return new Upgrade(
                 releases,
                 level,
-                List.copyOf(holders),
-                (level >= LATEST_LEVEL || isKnown) ? Boolean.valueOf(level < LATEST_LEVEL) : null);
+                holders(report),
+                verdict(isFinal || level >= LATEST_LEVEL, isKnown),
+                library,
+                verdict(isFinal, isKnown && isTold),
+                switches);
+    }
+
+    private static @Nullable Boolean verdict(boolean isRuledOut, boolean isKnown) {
+        return (isRuledOut || isKnown) ? Boolean.valueOf(!isRuledOut) : null;
+    }
+
+    private static Stream<Switch> switchesOf(ClusterReport.Group group) {
+        return Stream.of(ApplicationSwitch.values())
+                .map(type -> new Switch(group.name(), type, group.figures().getOrDefault(type.figure(), 0L)))
+                .filter(one -> one.version() > 0);
+    }
+
+    private static List<String> holders(ClusterReport report) {
+        Set<String> holders = new LinkedHashSet<>();
+        for (ClusterReport.Member member : report.members()) {
+            String release = member.release();
+            if (release == null && report.groups().stream().anyMatch(ClusterReport.Group::awaitsSwitch)) {
+                holders.add(member.name() + " does not answer");
+            } else if (release != null && member.maxLevel() < LATEST_LEVEL) {
+                boolean isSet = member.maxLevel() >= 0
+                        && (!RELEASES.contains(release) || member.maxLevel() < LibraryFeature.levelOf(release));
+                String runs = (member.maxLevel() < 0 ? " runs a release " : " runs release ") + release;
+                holders.add(member.name() + (isSet ? " has max-feature-level " + member.maxLevel() : runs));
+            }
+        }
+        report.groups().forEach(group -> addHolders(group, holders));
+        return List.copyOf(holders);
     }
 
     private static void addHolders(ClusterReport.Group group, Set<String> holders) {
         int newest = group.replicas().stream()
                 .mapToInt(ClusterReport.Replica::understoodVersion)
-                .max()
-                .orElse(-1);
+                .reduce(-1, Math::max);
         for (ClusterReport.Replica replica : group.replicas()) {
             if (replica.holdsUpgrade()) {
                 holders.add(replica.member() + " runs " + group.kind() + " with holdUpgrade");
@@ -81,11 +134,36 @@ public record Upgrade(
         releases.forEach((release, members) -> lines.add("Release " + release + ": " + String.join(", ", members)));
         lines.add("Feature level in use: " + (featureLevel < 0 ? "unknown" : featureLevel));
         heldBackBy.forEach(holder -> lines.add("The switch is held back, because " + holder));
-        lines.add(
-                canRollBack == null
-                        ? "It is not known whether a rollback is possible: start the members that do not answer"
-                        : "A rollback to " + MemberReport.PREVIOUS_RELEASE
-                                + (canRollBack ? " is still possible" : " is no longer possible"));
+        Map<String, List<String>> groups = new LinkedHashMap<>();
+        applicationSwitches.forEach(one -> groups.computeIfAbsent(one.sentence(), first -> new ArrayList<>())
+                .add(one.group()));
+        groups.forEach((sentence, names) -> lines.add(sentence + " (" + some(names) + ")"));
+        if (canRollBackApplication == null) {
+            lines.add("It is not known whether the application can be rolled back: "
+                    + "a member does not answer, or runs a release before 0.6");
+        }
+        canRollBackLibrary.forEach((release, isPossible) -> lines.add(rollbackTo(release, isPossible)));
         return lines;
+    }
+
+    private static String some(List<String> groups) {
+        int unnamed = groups.size() - MAX_NAMED_GROUPS;
+        return (groups.size() == 1 ? "group " : "groups ")
+                + groups.stream().limit(MAX_NAMED_GROUPS).collect(Collectors.joining(", "))
+                + (unnamed > 0 ? " and " + unnamed + " more" : "");
+    }
+
+    private String rollbackTo(String release, @Nullable Boolean isPossible) {
+        if (isPossible == null) {
+            return "It is not known whether a rollback to " + release
+                    + " is possible: start the members that do not answer";
+        }
+        if (!isPossible) {
+            return "A rollback to " + release + " is no longer possible";
+        }
+        return (Boolean.FALSE.equals(canRollBackApplication) ? "A rollback of only the library to " : "A rollback to ")
+                + release
+                + (LibraryFeature.levelOf(release) == LATEST_LEVEL ? " is possible" : " is still possible")
+                + (RELEASES.indexOf(release) < RELEASES.size() - 2 ? ", one release at a time" : "");
     }
 }

@@ -1,5 +1,6 @@
 package io.github.reactiveraft.tables.internal.machine;
 
+import io.github.reactiveraft.api.session.ApplicationSwitch;
 import io.github.reactiveraft.api.session.LibraryFeature;
 import io.github.reactiveraft.tables.Table;
 import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
@@ -93,13 +94,13 @@ record ServiceStatus(ServiceState state, int version, Supplier<String> whyComman
     }
 
     Map<String, Long> figures(Optional<HandlerWatch.SlowRun> slow) {
-        Map<String, Long> figures = new TreeMap<>(Map.of(
-                "used",
-                Capacity.usedBytes(state),
-                "quota",
-                state.binding().schema().quota(),
-                "failed",
-                size(OwnTables.FAILED)));
+        Schema schema = state.binding().schema();
+        Map<String, Long> figures = new TreeMap<>(
+                Map.of("used", Capacity.usedBytes(state), "quota", schema.quota(), "failed", size(OwnTables.FAILED)));
+        if (schema.revision() > 1) {
+            var last = schema.isRevocable() ? ApplicationSwitch.REVOCABLE_SCHEMA : ApplicationSwitch.FINAL_SCHEMA;
+            figures.put(last.figure(), schema.revision());
+        }
         state.definition().tables().stream()
                 .filter(table -> table.topic() != null)
                 .forEach(table -> figures.put("bytes table " + table.name(), bytes(table.table())));

@@ -6,6 +6,7 @@ import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.SimpleStateMachine;
 import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.api.Wakeup;
+import io.github.reactiveraft.api.session.ApplicationSwitch;
 import io.github.reactiveraft.tables.Command;
 import io.github.reactiveraft.tables.Query;
 import io.github.reactiveraft.tables.Refusal;
@@ -23,6 +24,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -186,6 +188,18 @@ public final class RecordStateMachine<S> extends SimpleStateMachine<State<S>, Co
             }
             return Optional.empty();
         }
+    }
+
+    @Override
+    public Map<String, Long> figures() {
+        Map<String, Long> figures = new TreeMap<>();
+        if (state().revision() > 1) {
+            figures.put(ApplicationSwitch.FINAL_SCHEMA.figure(), state().revision());
+        }
+        if (release.definition().holdsUpgrade()) {
+            figures.put("holds-upgrade", 1L);
+        }
+        return figures;
     }
 
     @Override

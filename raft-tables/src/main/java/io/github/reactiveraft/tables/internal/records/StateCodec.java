@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Makes, writes and reads the states of one release. A snapshot is <code>{"in-force":{"schema":{...}},"state":...}
- * </code>, or <code>{}</code> before the first command. For any thread.
+ * </code>, or <code>{}</code> before the first command. A switch adds its "revision". For any thread.
  */
 final class StateCodec<S> implements Codec<StateCodec.State<S>> {
 
@@ -36,16 +36,22 @@ final class StateCodec<S> implements Codec<StateCodec.State<S>> {
      * All that a replica has.
      *
      * @param value frozen under the schema
-     * @param isStarted false until the first command; the other two are then only this release's own
+     * @param revision 0 until the first command, when the other two are only this release's own; then 1, and one more
+     *     for each switch
      */
-    record State<S>(RecordSchema schema, S value, boolean isStarted) {}
+    record State<S>(RecordSchema schema, S value, long revision) {
+
+        boolean isStarted() {
+            return revision > 0;
+        }
+    }
 
     /** Throws {@link IllegalArgumentException} if the definition or its initial state cannot be stored. */
     StateCodec(RecordDefinition<S> definition) {
         this.definition = definition;
         this.own = definition.describe();
         RecordSchema schema = RecordSchema.of(own, own);
-        this.initial = new State<>(schema, freeze(schema, definition.initial(), null), false);
+        this.initial = new State<>(schema, freeze(schema, definition.initial(), null), 0);
     }
 
     State<S> initial() {
@@ -54,7 +60,7 @@ final class StateCodec<S> implements Codec<StateCodec.State<S>> {
 
     /** The same state with a new value. Throws {@link InvalidValueException}. */
     State<S> next(State<S> state, S value) {
-        return new State<>(state.schema(), freeze(state.schema(), value, state.value()), true);
+        return new State<>(state.schema(), freeze(state.schema(), value, state.value()), Math.max(1, state.revision()));
     }
 
     /** The same state with more elements in force. Throws {@link IllegalStateException} if this release lacks some. */
@@ -62,8 +68,10 @@ final class StateCodec<S> implements Codec<StateCodec.State<S>> {
         Map<String, String> all = new TreeMap<>(state.schema().elements());
         all.putAll(elements);
         RecordSchema schema = RecordSchema.of(all, own);
+        // The same switch may be applied twice.
+        long revision = state.revision() + (all.equals(state.schema().elements()) ? 0 : 1);
         // Its sets must now tell elements apart by the new fields too.
-        return new State<>(schema, freeze(schema, state.value(), null), true);
+        return new State<>(schema, freeze(schema, state.value(), null), revision);
     }
 
     private S freeze(RecordSchema schema, Object value, @Nullable S previous) {
@@ -91,7 +99,7 @@ final class StateCodec<S> implements Codec<StateCodec.State<S>> {
                 SCHEMA.encode(new OwnCommand.Upgrade(state.schema().elements()), Scope.LENIENT),
                 Json.utf8(",\"state\":"),
                 definition.stateType().encode(state.value(), state.schema().stateScope()),
-                Json.utf8("}"));
+                Json.utf8(state.revision() > 1 ? ",\"revision\":" + state.revision() + "}" : "}"));
     }
 
     @Override
@@ -108,7 +116,8 @@ final class StateCodec<S> implements Codec<StateCodec.State<S>> {
                     + " of state machine: run the one that has written the data");
         }
         RecordSchema schema = RecordSchema.of(((OwnCommand.Upgrade) SCHEMA.decode(inForce)).schema(), own);
+        long revision = Long.parseLong(Json.text(parts.getOrDefault("revision", Json.utf8("1"))));
         return new State<>(
-                schema, freeze(schema, definition.stateType().decode(value, schema.stateScope()), null), true);
+                schema, freeze(schema, definition.stateType().decode(value, schema.stateScope()), null), revision);
     }
 }

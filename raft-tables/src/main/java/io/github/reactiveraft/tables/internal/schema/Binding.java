@@ -94,7 +94,7 @@ public final class Binding {
         return element.endsWith(Elements.DEFAULT) && schema.has(fieldOf(element));
     }
 
-    private static String fieldOf(String defaultElement) {
+    static String fieldOf(String defaultElement) {
         return defaultElement.substring(0, defaultElement.length() - Elements.DEFAULT.length());
     }
 

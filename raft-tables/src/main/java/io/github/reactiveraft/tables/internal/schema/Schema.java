@@ -84,6 +84,15 @@ public record Schema(
         return new Schema(revision, elements, retired, quota, additions, Optional.of(names), keyRetentionMillis);
     }
 
+    /** Whether the release before the last switch still runs. It could not read a field that has become optional. */
+    public boolean isRevocable() {
+        Set<String> added = revocable.orElse(Set.of());
+        return !added.isEmpty()
+                && added.stream()
+                        .filter(name -> name.endsWith(Elements.DEFAULT))
+                        .allMatch(name -> added.contains(Binding.fieldOf(name)));
+    }
+
     public Schema withLimits(long nextQuota, Optional<Long> nextRetention) {
         return new Schema(revision, elements, retired, nextQuota, additions, revocable, nextRetention);
     }

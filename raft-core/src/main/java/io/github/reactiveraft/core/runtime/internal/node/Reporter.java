@@ -7,6 +7,7 @@ import io.github.reactiveraft.api.RaftStatus;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.api.model.RaftResponse.Forwarded;
+import io.github.reactiveraft.api.session.ApplicationSwitch;
 import io.github.reactiveraft.api.session.LibraryFeature;
 import io.github.reactiveraft.api.session.MemberReport;
 import io.github.reactiveraft.api.session.Problem;
@@ -25,9 +26,9 @@ import io.github.reactiveraft.core.runtime.internal.peer.PeerClient;
 import io.github.reactiveraft.core.runtime.internal.peer.PeerClients;
 import java.io.File;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -159,7 +160,7 @@ public final class Reporter {
                 onDisk(directory -> size(directory, isOfCatalog ? 1 : DEPTH))
                         .take(LOCAL_TIMEOUT, timers)
                         .defaultIfEmpty(-1L),
-                figures.take(LOCAL_TIMEOUT, timers).defaultIfEmpty(Collections.emptySortedMap()),
+                figures.take(LOCAL_TIMEOUT, timers).defaultIfEmpty(new TreeMap<>()),
                 this::describe);
     }
 
@@ -168,6 +169,11 @@ public final class Reporter {
         NodeProblems problems = diagnosis.problems();
         int inForce = replica.commandVersion();
         int level = LibraryFeature.levelInUse(replica.cluster() != null, inForce, replica::allowedVersion);
+        // What even level 0 allows is the application's own version.
+        long ofApplication = isOfCatalog ? 1 : Math.min(inForce, replica.allowedVersion(0));
+        if (ofApplication > 1) {
+            figures.put(ApplicationSwitch.COMMAND_VERSION.figure(), ofApplication);
+        }
         return new MemberReport.Replica(
                 group.settings().group(),
                 status.role(),
