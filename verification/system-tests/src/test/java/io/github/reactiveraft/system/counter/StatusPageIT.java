@@ -109,7 +109,7 @@ class StatusPageIT {
     }
 
     @Test
-    void pageFollowsTheDeathOfALeaderAndSaysWhenItIsStale() throws IOException {
+    void pageShowsADeadHostAsOneProblemAndEachSeedWhenAllAreDead() throws IOException {
         HostClient hosts = startBusyShop();
         String line = start("ui", RaftApp.class, "ui", "--cluster=shop", "--seeds=" + String.join(",", addresses))
                 .awaitLine("The status page");
@@ -123,20 +123,18 @@ class StatusPageIT {
         try (CounterPage page = CounterPage.open(port)) {
             page.await(
                     "a plot of the load", shown -> shown.textOf("#rate small").matches("[1-9].* in (1[1-9]|[2-9].) s"));
+            page.click("#groups tr:last-child summary");
             assertThat(page.textOf("#groups")).contains("table orders", "waiting for mailer", "0 failed");
             assertThat(page.textOf("#members")).contains(MemberReport.RELEASE, "iB of");
             page.screenshot(Path.of("target", "screenshots", "status-well.png"));
 
-            String cell = "#groups tr:last-child td:nth-child(3)";
+            String cell = "#groups tbody tr:last-child td:nth-child(3)";
             String leader = page.textOf(cell);
             Objects.requireNonNull(processes.get(leader)).close();
+            page.await("other leaders", shown -> !Set.of(leader, "none").contains(shown.textOf(cell)));
             page.await(
-                    "the next step",
-                    shown -> shown.textOf("#problems").contains("Host " + leader + " does not answer"));
-            page.await(
-                    "other leaders",
-                    shown -> shown.count("#groups .bad") <= 1
-                            && !Set.of(leader, "none").contains(shown.textOf(cell)));
+                    "one problem", shown -> shown.value().equals("1 problem") && shown.count("#problems > .bad") == 1);
+            assertThat(page.textOf("#problems")).startsWith("UNREACHABLE").contains(leader);
             page.await("more commands", shown -> shown.textOf("#rate small").matches("[1-9].* in [2-9]. s"));
             page.screenshot(Path.of("target", "screenshots", "status.png"));
 
@@ -147,10 +145,9 @@ class StatusPageIT {
 
             List.of("h1", "h2", "h3")
                     .forEach(host -> Objects.requireNonNull(processes.get(host)).close());
-            page.await(
-                    "stale data",
-                    shown -> shown.textOf("#stale").contains("stale")
-                            && shown.value().equals("Unknown"));
+            page.await("stale data", shown -> shown.textOf("#stale").contains("stale"));
+            page.await("each seed", shown -> shown.value().equals("Nobody answers"));
+            assertThat(page.textOf("#problems")).startsWith("NO_ANSWER").contains(addresses);
             page.screenshot(Path.of("target", "screenshots", "status-stale.png"));
             assertThat(page.errors()).isEmpty();
         }
