@@ -35,6 +35,16 @@ open module io.github.reactiveraft.api {
             io.github.reactiveraft.micrometer,
             io.github.reactiveraft.spring,
             io.github.reactiveraft.test;
+    exports io.github.reactiveraft.api.internal to
+            io.github.reactiveraft.core,
+            io.github.reactiveraft.transport.rsocket,
+            io.github.reactiveraft.tables,
+            io.github.reactiveraft.spring,
+            io.github.reactiveraft.test;
+    exports io.github.reactiveraft.api.internal.compat to
+            io.github.reactiveraft.core,
+            io.github.reactiveraft.transport.rsocket,
+            io.github.reactiveraft.tables;
     exports io.github.reactiveraft.api.session to
             io.github.reactiveraft.core,
             io.github.reactiveraft.transport.rsocket,

@@ -274,8 +274,8 @@ public final class NodeConfig {
             return name(text).value();
         } catch (IllegalArgumentException wrong) {
             // Without the cause, because some reports show only the innermost message.
-            throw new IllegalArgumentException(
-                    String.valueOf(wrong.getMessage()).replaceFirst("node id", kind + " name"));
+            throw new IllegalArgumentException("A " + kind
+                    + " name takes 1 to 64 characters out of A-Z a-z 0-9 _ . - but was '" + text.strip() + "'");
         }
     }
 

@@ -4,6 +4,7 @@ import io.github.reactiveraft.api.Diagnosis;
 import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.api.host.RaftHost;
 import io.github.reactiveraft.api.host.internal.NodeAsHost;
+import io.github.reactiveraft.api.internal.FailureReason;
 import io.github.reactiveraft.cli.node.NodeOptions;
 import io.github.reactiveraft.cli.node.RunCommand;
 import io.github.reactiveraft.cli.option.SizeConverter;
@@ -109,7 +110,7 @@ final class NodeCommand extends RunCommand<NodeCommand.Service> {
 
     private boolean isHostsDirectory(Throwable failure) {
 
-        return !isHosting && String.valueOf(failure.getMessage()).contains("belongs to a host");
+        return !isHosting && FailureReason.DIRECTORY_OF_HOST.isReasonOf(failure);
     }
 
     /** Checked before the node starts, because restoring a state that is too large would end it without advice. */

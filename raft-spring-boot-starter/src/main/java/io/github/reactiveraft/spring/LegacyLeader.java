@@ -1,19 +1,18 @@
 package io.github.reactiveraft.spring;
 
 import io.github.reactiveraft.api.RaftException;
-import java.util.regex.Pattern;
+import io.github.reactiveraft.api.internal.FailureReason;
 
 /** A leader of release 0.3 has no idempotency keys, nor has one that can still be rolled back to that release. */
 final class LegacyLeader {
-
-    private static final Pattern NO_KEYS = Pattern.compile("has no command 'raft-once'|has no idempotency keys");
 
     private LegacyLeader() {}
 
     /** Whether such a leader has rejected a command because it came with a key. */
     static boolean hasRejectedKey(Throwable failure) {
         return failure instanceof RaftException.Rejected
-                && NO_KEYS.matcher(String.valueOf(failure.getMessage())).find();
+                && (FailureReason.UNKNOWN_BUILT_IN.isReasonOf(failure)
+                        || FailureReason.FEATURE_LEVEL_TOO_LOW.isReasonOf(failure));
     }
 
     /**
@@ -21,7 +20,6 @@ final class LegacyLeader {
      * not know aliases.
      */
     static boolean hasRejectedAlias(Throwable failure) {
-        return failure instanceof RaftException.Rejected
-                && String.valueOf(failure.getMessage()).contains("takes the fields 'key' and 'command', and no others");
+        return failure instanceof RaftException.Rejected && FailureReason.UNKNOWN_KEY_ALIAS.isReasonOf(failure);
     }
 }

@@ -3,6 +3,7 @@ package io.github.reactiveraft.api.session;
 import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftLimits;
+import io.github.reactiveraft.api.internal.FailureReason;
 import io.github.reactiveraft.api.model.Bytes;
 import java.util.Objects;
 import java.util.function.Supplier;
@@ -82,7 +83,8 @@ public final class PayloadCodec {
         try {
             return codec.get().decode(bytes.buffer());
         } catch (Throwable thrown) {
-            throw new RaftException.Rejected("Cannot be decoded: " + thrown + by(codec), thrown);
+            throw FailureReason.UNDECODABLE.attachTo(
+                    new RaftException.Rejected("Cannot be decoded: " + thrown + by(codec), thrown));
         }
     }
 
@@ -90,7 +92,8 @@ public final class PayloadCodec {
     public <T> T decodeResult(Supplier<Codec<T>> codec, Bytes bytes) {
         T result = decode(codec, bytes);
         if (result == null) {
-            throw new RaftException.Rejected("Cannot be decoded: the codec returned null" + by(codec), null);
+            throw FailureReason.UNDECODABLE.attachTo(
+                    new RaftException.Rejected("Cannot be decoded: the codec returned null" + by(codec), null));
         }
         return result;
     }

@@ -3,6 +3,7 @@ package io.github.reactiveraft.api.session;
 import io.github.reactiveraft.api.Codecs;
 import io.github.reactiveraft.api.CommandVersions;
 import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.internal.FailureReason;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
@@ -81,8 +82,11 @@ public final class VersionGate<C> {
                 .map(member -> member.getKey()
                         + (member.getValue() == 0 ? " does not answer" : " understands " + member.getValue()))
                 .collect(Collectors.joining(", "));
-        return new RaftException.NewerVersion("The command has version " + version + ", but " + told.inForce()
-                + " is in force" + (behind.isEmpty() ? "" : " (" + behind + ")")
-                + ": send it again when all members are upgraded and run");
+        boolean isOneTooOld = told.understood().values().stream().anyMatch(its -> its > 0 && its < version);
+        FailureReason reason = isOneTooOld ? FailureReason.MEMBER_TOO_OLD : FailureReason.UNSPECIFIED;
+        return reason.attachTo(
+                new RaftException.NewerVersion("The command has version " + version + ", but " + told.inForce()
+                        + " is in force" + (behind.isEmpty() ? "" : " (" + behind + ")")
+                        + ": send it again when all members are upgraded and run"));
     }
 }

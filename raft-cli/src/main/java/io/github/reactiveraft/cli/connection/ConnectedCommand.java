@@ -14,6 +14,7 @@ import io.github.reactiveraft.api.host.HostClient;
 import io.github.reactiveraft.api.host.Placement;
 import io.github.reactiveraft.api.host.internal.SingleGroupClient;
 import io.github.reactiveraft.api.host.internal.SingleGroupReport;
+import io.github.reactiveraft.api.internal.FailureReason;
 import io.github.reactiveraft.cli.report.ExitCodes;
 import io.github.reactiveraft.cli.report.ReportingCommand;
 import io.github.reactiveraft.cli.terminal.Terminal;
@@ -110,7 +111,7 @@ public abstract class ConnectedCommand extends ReportingCommand {
         try {
             return work.applyAsInt(client);
         } catch (RaftException.Unavailable failure) {
-            if (String.valueOf(failure.getMessage()).contains("is a host, and knows no group")) {
+            if (FailureReason.NO_SUCH_GROUP.isReasonOf(failure)) {
                 throw noSuchGroup(group, failure);
             }
             throw failure;
@@ -305,12 +306,9 @@ public abstract class ConnectedCommand extends ReportingCommand {
 
     /** A seed of another cluster refuses too, and must not make the main group of hosts pass for all of them. */
     private boolean isOfSingleNodes(RaftException failure) {
-        String message = String.valueOf(failure.getMessage());
-        String named = "belongs to the cluster named ";
         return failure instanceof RaftException.Rejected
                 && !(failure instanceof RaftException.Denied)
-                && (!message.contains(named)
-                        || message.contains(named + connection.cluster(program(Terminal.class)) + ","));
+                && !FailureReason.OTHER_CLUSTER_NAME.isReasonOf(failure);
     }
 
     protected final Hosts pinned(Hosts hosts) {

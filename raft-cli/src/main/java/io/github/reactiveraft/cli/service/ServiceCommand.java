@@ -3,6 +3,7 @@ package io.github.reactiveraft.cli.service;
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.host.HostAdmin;
+import io.github.reactiveraft.api.internal.FailureReason;
 import io.github.reactiveraft.api.session.SharedSchedulers;
 import io.github.reactiveraft.cli.connection.ClusterReport;
 import io.github.reactiveraft.cli.connection.ConnectedCommand;
@@ -109,10 +110,9 @@ abstract class ServiceCommand extends ConnectedCommand {
         if (rejected instanceof RaftException.Denied) {
             return rejected;
         }
-        String message = String.valueOf(rejected.getMessage());
-        return message.contains("Cannot be decoded") || message.contains("The query failed")
+        return FailureReason.UNDECODABLE.isReasonOf(rejected) || FailureReason.QUERY_FAILED.isReasonOf(rejected)
                 ? noService(rejected)
-                : new IllegalArgumentException(message, rejected);
+                : new IllegalArgumentException(rejected.getMessage(), rejected);
     }
 
     private static IllegalArgumentException noService(Throwable cause) {

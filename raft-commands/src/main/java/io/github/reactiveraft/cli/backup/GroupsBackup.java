@@ -11,6 +11,7 @@ import io.github.reactiveraft.api.host.HostAdmin;
 import io.github.reactiveraft.api.host.HostClient;
 import io.github.reactiveraft.api.host.Placement;
 import io.github.reactiveraft.api.host.internal.CatalogCodecs;
+import io.github.reactiveraft.api.internal.FailureReason;
 import io.github.reactiveraft.api.session.MemberReport;
 import io.github.reactiveraft.api.session.SharedSchedulers;
 import io.github.reactiveraft.core.Backups;
@@ -257,8 +258,7 @@ public final class GroupsBackup {
         } catch (JacksonException foreign) {
             return false;
         } catch (RaftException.Rejected rejected) {
-            String message = String.valueOf(rejected.getMessage());
-            if (message.contains("Cannot be decoded") || message.contains("The query failed")) {
+            if (FailureReason.UNDECODABLE.isReasonOf(rejected) || FailureReason.QUERY_FAILED.isReasonOf(rejected)) {
                 return false;
             }
             throw rejected;
@@ -267,10 +267,9 @@ public final class GroupsBackup {
 
     /** A cluster below feature level 2, or a caller without WRITE access, cannot do better. */
     private static boolean isUnsupported(RaftException failure) {
-        String message = String.valueOf(failure.getMessage());
         return failure instanceof RaftException.Denied
-                || message.contains("The service has no ")
-                || message.contains("is not at feature level");
+                || FailureReason.UNKNOWN_BUILT_IN.isReasonOf(failure)
+                || FailureReason.FEATURE_LEVEL_TOO_LOW.isReasonOf(failure);
     }
 
     private List<Backup> attempt(

@@ -9,6 +9,7 @@ import io.github.reactiveraft.cli.node.MemberListParser;
 import io.github.reactiveraft.core.host.internal.AdoptedFiles;
 import io.github.reactiveraft.core.storage.LostMajority;
 import io.github.reactiveraft.core.storage.RaftStorage;
+import io.github.reactiveraft.core.storage.internal.file.StorageErrors;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
@@ -105,7 +106,9 @@ public final class UnsafeRecoverCommand implements Callable<Integer> {
 
     /** The storage's own advice is for a node that starts. Here, stopping a node may be what costs the majority. */
     static String stillRuns(StorageException refusal) {
-        return String.valueOf(refusal.getMessage()).replaceFirst("(?s)( is in use) by .*$", "$1")
+        return StorageErrors.directoryInUse(refusal)
+                        .map(directory -> directory + " is in use")
+                        .orElse(refusal.getMessage())
                 + ", so its node still runs, and nothing was changed. Ask 'raft diagnose' first: a cluster that has a"
                 + " leader, or can get its majority back, needs no recovery. Only if the majority is lost for good,"
                 + " follow docs/operate/backups.md";

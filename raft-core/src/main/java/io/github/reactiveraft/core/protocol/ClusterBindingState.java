@@ -2,6 +2,8 @@ package io.github.reactiveraft.core.protocol;
 
 import io.github.reactiveraft.api.ClusterIdentity;
 import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.internal.FailureReason;
+import io.github.reactiveraft.api.internal.compat.ReleasedTexts;
 import io.github.reactiveraft.api.model.EntryBatch;
 import io.github.reactiveraft.api.model.EntryId;
 import io.github.reactiveraft.api.model.Membership;
@@ -28,9 +30,6 @@ public record ClusterBindingState(
         @Nullable ClusterIdentity cluster,
         long entryIndex,
         LatestHandshakes handshakes) {
-
-    /** The sender repeats its request after a handshake. */
-    private static final String HANDSHAKE_FIRST = "The receiver has had no handshake from this start of the sender yet";
 
     /** How far a node is on the way to its cluster. It never goes back. */
     public enum Stage {
@@ -124,12 +123,12 @@ public record ClusterBindingState(
             return new Refused(
                     Reason.CLUSTER, from.node() + " belongs to cluster " + told.cluster() + ", not to " + cluster);
         }
-        return new Refused(FirstContactRules.reasonWithoutHandshake(members), HANDSHAKE_FIRST);
+        return new Refused(FirstContactRules.reasonWithoutHandshake(members), ReleasedTexts.HANDSHAKE_FIRST);
     }
 
     /** Whether this answer asks for a handshake. */
     public static boolean asksForHandshake(RaftResponse response) {
-        return response instanceof Refused refused && refused.message().equals(HANDSHAKE_FIRST);
+        return response instanceof Refused refused && ReleasedTexts.reasonOf(refused) == FailureReason.HANDSHAKE_FIRST;
     }
 
     /**

@@ -5,6 +5,7 @@ import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.ReadToken;
+import io.github.reactiveraft.api.internal.FailureReason;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.session.ClusterBinding;
 import io.github.reactiveraft.api.session.ClusterPin;
@@ -28,9 +29,6 @@ final class SimClientLinks implements ClusterBinding.Nodes {
     private static final Duration KEEP_ALIVE_CHECK = Duration.ofSeconds(4);
     private static final Duration START_CHECK = Duration.ofMillis(5);
     private static final Duration LONGEST_START = Duration.ofMillis(80);
-
-    /** Starts the message of a node that refuses a request for another cluster, as a code does on the wire. */
-    private static final String OTHER_CLUSTER = "Other cluster: ";
 
     private final SimNetwork network;
     private final NodeId client;
@@ -103,7 +101,8 @@ final class SimClientLinks implements ClusterBinding.Nodes {
     ClientGateway admitted(NodeId node, ClientGateway gateway, @Nullable ClusterId wanted) {
         ClusterId own = NodeReport.clusterIdOf(gateway);
         if (!Objects.equals(own, wanted)) {
-            throw new RaftException.Unavailable(OTHER_CLUSTER + ClusterPin.refusal(node.value(), own, wanted));
+            throw FailureReason.OTHER_CLUSTER_ID.attachTo(
+                    new RaftException.Unavailable("Other cluster: " + ClusterPin.refusal(node.value(), own, wanted)));
         }
         return gateway;
     }
@@ -167,7 +166,7 @@ final class SimClientLinks implements ClusterBinding.Nodes {
         if (isOfNoUse && members.get(turn).equals(chosen)) {
             turn = (turn + 1) % members.size();
         }
-        if (isOfNoUse && String.valueOf(failure.getMessage()).startsWith(OTHER_CLUSTER)) {
+        if (isOfNoUse && FailureReason.OTHER_CLUSTER_ID.isReasonOf(failure)) {
             binding.check();
         }
     }

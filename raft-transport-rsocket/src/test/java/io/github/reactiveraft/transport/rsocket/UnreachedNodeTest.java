@@ -60,7 +60,7 @@ class UnreachedNodeTest {
         PinnedRequests requests =
                 new PinnedRequests(links.binding(), links.binding().pin(), ClientRequest.prefix("orders", "main"));
 
-        RaftException told = requests.failure(node, new RaftException.Unavailable(ClientErrors.OTHER_CLUSTER + "n1"));
+        RaftException told = requests.failure(node, ClientErrors.decode("n1", "UNAVAILABLE OTHER_CLUSTER n1", null));
 
         assertThat(told)
                 .isInstanceOf(RaftException.Unavailable.class)

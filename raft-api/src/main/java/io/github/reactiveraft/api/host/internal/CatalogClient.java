@@ -15,6 +15,7 @@ import io.github.reactiveraft.api.host.HostAdmin;
 import io.github.reactiveraft.api.host.HostClient;
 import io.github.reactiveraft.api.host.HostStatus;
 import io.github.reactiveraft.api.host.Placement;
+import io.github.reactiveraft.api.internal.FailureReason;
 import io.github.reactiveraft.api.session.UserCodeGuard;
 import io.github.reactiveraft.api.spi.GroupConnector;
 import reactor.core.publisher.Flux;
@@ -110,7 +111,7 @@ public final class CatalogClient implements HostClient, HostAdmin {
                                 .then())
                 .retryWhen(Retry.fixedDelay(PROGRESS_TIMEOUT.dividedBy(POLL_INTERVAL), POLL_INTERVAL)
                         .scheduler(connector.timers())
-                        .filter(CatalogClient::isConcurrentChange)
+                        .filter(FailureReason.CONCURRENT_CHANGE::isReasonOf)
                         .onRetryExhaustedThrow((spec, last) -> last.failure()));
         return UserCodeGuard.around(added.thenMany(catalog.progress(now ->
                 now.isBalanced() || ((PlacementReport) now).isSettled() || hasJoinedWithoutBalancing(now, host))));
@@ -136,11 +137,6 @@ public final class CatalogClient implements HostClient, HostAdmin {
                 ? Mono.empty()
                 : Mono.error(new RaftException.Rejected(
                         host + " is a host already, at " + known + ": give the new one another name", null));
-    }
-
-    private static boolean isConcurrentChange(Throwable failure) {
-        String message = String.valueOf(failure.getMessage());
-        return message.contains("read them again") || message.contains("Another change has replaced");
     }
 
     @Override

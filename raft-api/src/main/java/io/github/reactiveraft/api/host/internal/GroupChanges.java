@@ -10,6 +10,7 @@ import io.github.reactiveraft.api.host.GroupStatus;
 import io.github.reactiveraft.api.host.HostStatus;
 import io.github.reactiveraft.api.host.Placement;
 import io.github.reactiveraft.api.host.internal.compat.PlainSpecs;
+import io.github.reactiveraft.api.internal.FailureReason;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -138,7 +139,7 @@ final class GroupChanges {
                 .retryWhen(Retry.fixedDelay(SWITCH_RETRIES, Duration.ofSeconds(1))
                         .scheduler(timers)
                         .filter(failure -> failure instanceof RaftException.NewerVersion
-                                && !String.valueOf(failure.getMessage()).contains(" understands "))
+                                && !FailureReason.MEMBER_TOO_OLD.isReasonOf(failure))
                         .onRetryExhaustedThrow((spec, last) -> last.failure()));
     }
 

@@ -2,6 +2,7 @@ package io.github.reactiveraft.core.host.internal;
 
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.internal.FailureReason;
 import io.github.reactiveraft.api.spi.ClientGateway;
 import io.github.reactiveraft.api.spi.HostHandler;
 import io.github.reactiveraft.core.host.internal.catalog.Catalog;
@@ -19,11 +20,12 @@ final class GroupGateways {
     /** A replica serves clients only if it has the log that the catalog names. */
     static ClientGateway of(String name, NodeId self, ClusterView now, Flux<ClusterView> views, Replicas replicas) {
         CatalogGroup group = now.catalog().forClients(name);
-        if (group == null || !group.isServing()) {
-            throw new RaftException.Unavailable(
-                    group == null
-                            ? unknown(self, now.catalog(), name)
-                            : Placements.problem(now, group).orElseThrow());
+        if (group == null) {
+            throw FailureReason.NO_SUCH_GROUP.attachTo(
+                    new RaftException.Unavailable(unknown(self, now.catalog(), name)));
+        }
+        if (!group.isServing()) {
+            throw new RaftException.Unavailable(Placements.problem(now, group).orElseThrow());
         }
         HostedReplica replica = replicas.routed(group.id().toString());
         HostHandler.Route route =

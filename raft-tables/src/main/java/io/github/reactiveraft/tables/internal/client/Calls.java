@@ -3,6 +3,7 @@ package io.github.reactiveraft.tables.internal.client;
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.ReadMode;
+import io.github.reactiveraft.api.internal.FailureReason;
 import io.github.reactiveraft.tables.Command;
 import io.github.reactiveraft.tables.Query;
 import io.github.reactiveraft.tables.Refusal;
@@ -159,9 +160,9 @@ public final class Calls {
     }
 
     static Throwable typed(Throwable failure) {
-        String message = String.valueOf(failure.getMessage());
-        return failure.getClass() == RaftException.Rejected.class && message.endsWith(Outcomes.NOT_YET_TEXT)
-                ? new RaftException.NewerVersion(message)
+        FailureReason reason = FailureReason.of(failure);
+        return failure.getClass() == RaftException.Rejected.class && Outcomes.isNotYet(reason)
+                ? Outcomes.rejection(reason, String.valueOf(failure.getMessage()))
                 : failure;
     }
 

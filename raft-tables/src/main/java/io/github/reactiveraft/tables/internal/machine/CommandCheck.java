@@ -1,6 +1,7 @@
 package io.github.reactiveraft.tables.internal.machine;
 
 import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.internal.FailureReason;
 import io.github.reactiveraft.api.session.LibraryFeature;
 import io.github.reactiveraft.tables.Transaction;
 import io.github.reactiveraft.tables.internal.json.InvalidValueException;
@@ -29,9 +30,10 @@ record CommandCheck(Binding binding, boolean logsWrites) {
             String name = Json.tagOf(keyed.command());
             Signature ofOperator = CommandRunner.OF_OPERATORS.get(name);
             if (!logsWrites && (keyed.key() != null || ofOperator != null || ConsumerCommands.versionOf(name) > 1)) {
-                throw new RaftException.NewerVersion("The cluster is not at feature level "
-                        + LibraryFeature.LOGGED_WRITES.level()
-                        + ", so it has no idempotency keys, no failed work and no holds" + Outcomes.NOT_YET_TEXT);
+                throw Outcomes.notYet(
+                        FailureReason.FEATURE_LEVEL_TOO_LOW,
+                        "The cluster is not at feature level " + LibraryFeature.LOGGED_WRITES.level()
+                                + ", so it has no idempotency keys, no failed work and no holds");
             }
             if (keyed.key() != null && name.startsWith(BuiltIn.PREFIX)) {
                 throw new InvalidValueException("A built-in command takes no idempotency key");
@@ -79,7 +81,7 @@ record CommandCheck(Binding binding, boolean logsWrites) {
         }
         if (invalid instanceof InvalidValueException value && value.kind() == InvalidValueException.Kind.NOT_IN_FORCE) {
             return binding.isAhead()
-                    ? new RaftException.NewerVersion(invalid.getMessage() + Outcomes.NOT_YET_TEXT)
+                    ? Outcomes.notYet(FailureReason.NOT_IN_SCHEMA_YET, invalid.getMessage())
                     : new RaftException.Rejected(invalid.getMessage() + ", because it has been retired", invalid);
         }
         return new RaftException.Rejected(

@@ -1,6 +1,7 @@
 package io.github.reactiveraft.tables.internal.machine;
 
 import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.internal.FailureReason;
 import io.github.reactiveraft.api.session.LibraryFeature;
 import io.github.reactiveraft.tables.Refusal;
 import io.github.reactiveraft.tables.Transaction;
@@ -78,8 +79,7 @@ final class CommandRunner {
                 ? LibraryFeature.SUSPENSION_AFTER_ROLLBACK.version()
                 : ConsumerCommands.versionOf(name);
         if (draft.version < needed) {
-            throw new RaftException.NewerVersion(
-                    "The cluster is not at feature level " + needed + Outcomes.NOT_YET_TEXT);
+            throw Outcomes.notYet(FailureReason.FEATURE_LEVEL_TOO_LOW, "The cluster is not at feature level " + needed);
         }
         boolean isBusy = state.binding().schema().revision() == 0 || state.isMigratingAll();
         if (builtIn == null && keyed.key() == null && !isBusy) {

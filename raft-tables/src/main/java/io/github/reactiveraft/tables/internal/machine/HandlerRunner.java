@@ -2,6 +2,7 @@ package io.github.reactiveraft.tables.internal.machine;
 
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftLimits;
+import io.github.reactiveraft.api.internal.FailureReason;
 import io.github.reactiveraft.tables.Refusal;
 import io.github.reactiveraft.tables.Transaction;
 import io.github.reactiveraft.tables.internal.json.Json;
@@ -138,9 +139,9 @@ final class HandlerRunner {
             case NOT_IN_FORCE ->
                 new Ended(
                         Kind.MISMATCH,
-                        Outcomes.rejected(
-                                "The " + name + " leaves a field empty that is not optional in the cluster's schema"
-                                        + Outcomes.NOT_YET_TEXT),
+                        Outcomes.rejected(Outcomes.notYet(
+                                FailureReason.NOT_IN_SCHEMA_YET,
+                                "The " + name + " leaves a field empty that is not optional in the cluster's schema")),
                         null,
                         cause);
             case LATER_INDEX -> new Ended(Kind.MISMATCH, Outcomes.refused((Refusal) cause), null, cause);

@@ -1,6 +1,7 @@
 package io.github.reactiveraft.tables.internal.machine;
 
 import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.internal.FailureReason;
 import io.github.reactiveraft.api.session.LibraryFeature;
 import io.github.reactiveraft.tables.Refusal;
 import io.github.reactiveraft.tables.Transaction;
@@ -100,8 +101,9 @@ final class KeyedRun {
     /** Whatever a repetition may get past must not look like a final outcome. */
     private JsonMessage conclude(String name, HandlerRunner.Ended ended) {
         if (ended.kind() == HandlerRunner.Kind.MISMATCH) {
-            return Outcomes.rejected(
-                    "The command " + name + " needs a release that not all members run" + Outcomes.NOT_YET_TEXT);
+            return Outcomes.rejected(Outcomes.notYet(
+                    FailureReason.NOT_IN_SCHEMA_YET,
+                    "The command " + name + " needs a release that not all members run"));
         }
         if (delivery != null
                 && (ended.kind() == HandlerRunner.Kind.FULL || ended.kind() == HandlerRunner.Kind.TOO_LARGE)) {
@@ -155,7 +157,7 @@ final class KeyedRun {
         try {
             new CommandCheck(state.binding(), true).read(json);
         } catch (RaftException.Rejected rejected) {
-            return HandlerRunner.Ended.done(Outcomes.rejected(String.valueOf(rejected.getMessage())), null);
+            return HandlerRunner.Ended.done(Outcomes.rejected(rejected), null);
         }
         Handler<Transaction> handler =
                 Objects.requireNonNull(state.definition().commands().get(name));

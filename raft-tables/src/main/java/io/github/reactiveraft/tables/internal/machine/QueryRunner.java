@@ -1,5 +1,6 @@
 package io.github.reactiveraft.tables.internal.machine;
 
+import io.github.reactiveraft.api.internal.FailureReason;
 import io.github.reactiveraft.tables.Range;
 import io.github.reactiveraft.tables.Refusal;
 import io.github.reactiveraft.tables.Row;
@@ -65,7 +66,7 @@ final class QueryRunner {
         try {
             return watch.run("query " + Json.tagOf(message), message, () -> {}, () -> answer(message));
         } catch (InvalidValueException invalid) {
-            return Outcomes.rejected(invalid.getMessage());
+            return Outcomes.rejected(invalid);
         } catch (HandlerWatch.OverdueException overdue) {
             return Outcomes.failed(String.valueOf(overdue.getMessage()));
         }
@@ -96,7 +97,7 @@ final class QueryRunner {
             state.definition().requireOwnShard(query);
             return run(query);
         } catch (InvalidValueException invalid) {
-            return Outcomes.rejected(invalid.getMessage());
+            return Outcomes.rejected(invalid);
         } catch (StackOverflowError | LinkageError inConstructor) {
             return Outcomes.rejected("The query cannot be read: " + inConstructor);
         }
@@ -122,8 +123,10 @@ final class QueryRunner {
     }
 
     static InvalidValueException unknown(String what, String name, Collection<String> known) {
-        return new InvalidValueException(
-                "The service has no " + what + " " + InvalidValueException.quoted(name) + ", only " + known);
+        FailureReason reason =
+                name.startsWith(BuiltIn.PREFIX) ? FailureReason.UNKNOWN_BUILT_IN : FailureReason.UNSPECIFIED;
+        return reason.attachTo(new InvalidValueException(
+                "The service has no " + what + " " + InvalidValueException.quoted(name) + ", only " + known));
     }
 
     private JsonMessage run(Object query) {

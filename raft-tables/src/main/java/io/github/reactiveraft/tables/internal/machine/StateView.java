@@ -1,5 +1,6 @@
 package io.github.reactiveraft.tables.internal.machine;
 
+import io.github.reactiveraft.api.internal.compat.ReleasedTexts;
 import io.github.reactiveraft.tables.Index;
 import io.github.reactiveraft.tables.Page;
 import io.github.reactiveraft.tables.Range;
@@ -144,7 +145,7 @@ public class StateView implements View {
     @Override
     public final <K, V> Page<K, V> page(RowSource<K, V> source, Range range, int limit) {
         if (limit < 1) {
-            throw new Refusal(RangeKeys.BAD_LIMIT + limit);
+            throw new Refusal(ReleasedTexts.BAD_LIMIT + limit);
         }
         TableDefinition table = tableOf(source);
         List<Row<K, V>> rows = new ArrayList<>();

@@ -1,6 +1,8 @@
 package io.github.reactiveraft.tables.internal.protocol;
 
 import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.internal.FailureReason;
+import io.github.reactiveraft.api.internal.compat.ReleasedTexts;
 import io.github.reactiveraft.tables.HandlerException;
 import io.github.reactiveraft.tables.Refusal;
 import io.github.reactiveraft.tables.ServiceMessage;
@@ -17,9 +19,6 @@ public final class Outcomes {
 
     /** Clients of all releases recognise {@link #BUSY} by these exact words. A change of the leader causes it too. */
     public static final String BUSY_TEXT = "The service is starting or migrating its data: try again in a moment";
-
-    /** Ends the message of a {@link RaftException.NewerVersion}, which crosses the network as a plain rejection. */
-    public static final String NOT_YET_TEXT = " yet: send it again when all members are upgraded and run";
 
     /** Nothing was done; the client tries again. */
     public static final JsonMessage BUSY = text("unavailable", BUSY_TEXT);
@@ -48,7 +47,35 @@ public final class Outcomes {
 
     /** The request does not fit the service. */
     public static JsonMessage rejected(String why) {
-        return text("rejected", why);
+        return rejected(why, FailureReason.UNSPECIFIED);
+    }
+
+    /** Likewise, with the message and the reason of an exception. */
+    public static JsonMessage rejected(RuntimeException failure) {
+        return rejected(String.valueOf(failure.getMessage()), FailureReason.of(failure));
+    }
+
+    /** Clients in other languages expect one field, so the reason is added only if the words suggest another one. */
+    private static JsonMessage rejected(String why, FailureReason reason) {
+        String more = ReleasedTexts.reasonOf("", why) == reason ? "" : ",\"reason\":\"" + reason + "\"";
+        return new JsonMessage(
+                Json.tagged("rejected", Json.concat(Json.write(out -> out.writeString(why)), Json.utf8(more))));
+    }
+
+    /** The rejection of a request that may be sent again after an upgrade. */
+    public static RaftException.Rejected notYet(FailureReason reason, @Nullable String why) {
+        return reason.attachTo(new RaftException.NewerVersion(why + ReleasedTexts.NOT_YET));
+    }
+
+    /** A {@link RaftException.NewerVersion} crosses the network as a plain rejection, and gets its class back here. */
+    public static RaftException.Rejected rejection(FailureReason reason, String why) {
+        return reason.attachTo(
+                isNotYet(reason) ? new RaftException.NewerVersion(why) : new RaftException.Rejected(why, null));
+    }
+
+    /** Whether an upgrade removes this reason. */
+    public static boolean isNotYet(FailureReason reason) {
+        return reason == FailureReason.FEATURE_LEVEL_TOO_LOW || reason == FailureReason.NOT_IN_SCHEMA_YET;
     }
 
     /** The handler has thrown. */
@@ -73,10 +100,11 @@ public final class Outcomes {
         }
         throw Json.<RuntimeException>readStart(bytes, in -> switch (Json.openTagged(in)) {
             case "refused" -> refusal(Json.openTagged(in), bytes);
-            case "rejected" ->
-                in.getString().endsWith(NOT_YET_TEXT)
-                        ? new RaftException.NewerVersion(in.getString())
-                        : new RaftException.Rejected(in.getString(), null);
+            case "rejected" -> {
+                String why = in.getString();
+                String name = "reason".equals(in.nextName()) ? in.nextStringValue() : null;
+                yield rejection(ReleasedTexts.reasonOf(name == null ? "" : name, why), why);
+            }
             case "failed" -> new HandlerException(in.getString(), null);
             case "unavailable" -> new RaftException.Unavailable(in.getString());
             default -> new InvalidValueException("this is not the answer of a service");

@@ -1,5 +1,6 @@
 package io.github.reactiveraft.tables.internal.protocol;
 
+import io.github.reactiveraft.api.internal.compat.ReleasedTexts;
 import io.github.reactiveraft.tables.Range;
 import io.github.reactiveraft.tables.Refusal;
 import io.github.reactiveraft.tables.internal.json.InvalidValueException;
@@ -18,11 +19,6 @@ import java.util.zip.CRC32C;
 /** Turns a {@link Range} into the keys of a table or an index, and writes and checks the cursors of its pages. */
 public record RangeKeys(RangeSpec spec) {
 
-    /** Begins the message of a refusal. */
-    public static final String BAD_LIMIT = "The limit of a page must be at least 1, but is ";
-
-    private static final String BAD_CURSOR = " is not the cursor of a page of this range";
-
     public static RangeKeys of(Range range) {
         return new RangeKeys(((RangeSpec.Holder) range).spec());
     }
@@ -31,7 +27,7 @@ public record RangeKeys(RangeSpec spec) {
     public static boolean isBadPage(Refusal refusal) {
         return refusal.reason(Refusal.Message.class)
                 .map(Refusal.Message::text)
-                .filter(text -> text.endsWith(BAD_CURSOR) || text.startsWith(BAD_LIMIT))
+                .filter(ReleasedTexts::isBadPage)
                 .isPresent();
     }
 
@@ -70,7 +66,7 @@ public record RangeKeys(RangeSpec spec) {
         byte[] checked = isBase64 ? Base64.getUrlDecoder().decode(cursor) : new byte[Integer.BYTES];
         byte[] last = Arrays.copyOfRange(checked, Integer.BYTES, checked.length);
         if (!cursor.equals(cursorOf(source, encode, last))) {
-            throw new Refusal(InvalidValueException.quoted(cursor) + BAD_CURSOR);
+            throw new Refusal(InvalidValueException.quoted(cursor) + ReleasedTexts.BAD_CURSOR);
         }
         return spec.isDescending() ? range.before(last) : range.after(last);
     }

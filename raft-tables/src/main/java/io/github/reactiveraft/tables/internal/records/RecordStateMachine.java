@@ -6,6 +6,7 @@ import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.SimpleStateMachine;
 import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.api.Wakeup;
+import io.github.reactiveraft.api.internal.FailureReason;
 import io.github.reactiveraft.api.session.ApplicationSwitch;
 import io.github.reactiveraft.tables.Command;
 import io.github.reactiveraft.tables.Query;
@@ -143,7 +144,7 @@ public final class RecordStateMachine<S> extends SimpleStateMachine<State<S>, Co
             scope.require(elementOf(command));
             release.commands().read(release.commands().encode(command), scope);
         } catch (InvalidValueException hidden) {
-            throw new RaftException.NewerVersion(hidden.getMessage() + Outcomes.NOT_YET_TEXT);
+            throw Outcomes.notYet(FailureReason.NOT_IN_SCHEMA_YET, hidden.getMessage());
         }
     }
 

@@ -4,6 +4,7 @@ import io.github.reactiveraft.api.Change;
 import io.github.reactiveraft.api.CommandVersions;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.WatchPosition;
+import io.github.reactiveraft.api.internal.compat.ReleasedTexts;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.transport.rsocket.internal.wire.ClientErrors;
 import io.github.reactiveraft.transport.rsocket.internal.wire.ClientRequest;
@@ -43,6 +44,7 @@ public final class OlderMembers {
     /** A node that does not know a route lists those that it knows. */
     public static boolean knowsNoIds(RaftException failure, String prefix) {
         return ClientErrors.isUnknownRoute(failure, prefix)
-                && !String.valueOf(failure.getMessage()).contains(", " + ClientRequest.Operation.IDENTITY.route());
+                && ReleasedTexts.routesOf(failure).stream()
+                        .noneMatch(known -> known.operations().contains(ClientRequest.Operation.IDENTITY.route()));
     }
 }

@@ -30,6 +30,7 @@ class PackagesTest {
     private static final String SPI = PROJECT + ".api.spi..";
     private static final String HOST = PROJECT + ".api.host..";
     private static final String SESSION = PROJECT + ".api.session..";
+    private static final String REASONS = PROJECT + ".api.internal..";
     private static final String CORE = PROJECT + ".core..";
     private static final String PROTOCOL = PROJECT + ".core.protocol..";
     private static final String REPLICATED = PROJECT + ".core.replicated..";
@@ -69,6 +70,13 @@ class PackagesTest {
             .allowEmptyShould(true);
 
     @ArchTest
+    static final ArchRule reasonsKnowTheVocabularyOnly = classes()
+            .that()
+            .resideInAPackage(REASONS)
+            .should()
+            .onlyDependOnClassesThat(resideInAnyPackage("java..", JSPECIFY, FACADE, MODEL, REASONS));
+
+    @ArchTest
     static final ArchRule spiSpeaksModelAndReactor = classes()
             .that()
             .resideInAPackage(SPI)
@@ -81,21 +89,21 @@ class PackagesTest {
             .that()
             .resideInAPackage(SESSION)
             .should()
-            .onlyDependOnClassesThat(allowed(REACTOR, "java..", JSPECIFY, FACADE, MODEL, SPI, SESSION));
+            .onlyDependOnClassesThat(allowed(REACTOR, "java..", JSPECIFY, FACADE, MODEL, SPI, SESSION, REASONS));
 
     @ArchTest
     static final ArchRule hostsNeedOnlyTheSpiAndSessions = classes()
             .that()
             .resideInAPackage(HOST)
             .should()
-            .onlyDependOnClassesThat(allowed(REACTOR, "java..", JSPECIFY, FACADE, SPI, SESSION, HOST));
+            .onlyDependOnClassesThat(allowed(REACTOR, "java..", JSPECIFY, FACADE, SPI, SESSION, HOST, REASONS));
 
     @ArchTest
     static final ArchRule protocolKnowsTheVocabularyOnly = classes()
             .that()
             .resideInAPackage(PROTOCOL)
             .should()
-            .onlyDependOnClassesThat(resideInAnyPackage("java..", JSPECIFY, FACADE, MODEL, PROTOCOL))
+            .onlyDependOnClassesThat(resideInAnyPackage("java..", JSPECIFY, FACADE, MODEL, PROTOCOL, REASONS))
             .allowEmptyShould(true);
 
     @ArchTest

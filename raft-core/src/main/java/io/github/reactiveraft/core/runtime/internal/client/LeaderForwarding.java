@@ -3,6 +3,7 @@ package io.github.reactiveraft.core.runtime.internal.client;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftTiming;
+import io.github.reactiveraft.api.internal.compat.ReleasedTexts;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.RaftRequest.Forward;
 import io.github.reactiveraft.api.model.RaftRequest.Forward.Kind;
@@ -17,7 +18,9 @@ import io.github.reactiveraft.core.protocol.ClusterBindingState;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.loop.StatusPublisher;
 import io.github.reactiveraft.core.runtime.internal.peer.PeerRetry;
+import io.github.reactiveraft.core.runtime.internal.peer.compat.OlderPeers;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -186,7 +189,8 @@ public final class LeaderForwarding {
             case UNAVAILABLE, CLOSED -> throw new RaftException.Unavailable(message);
             case OVERLOADED -> throw new RaftException.Overloaded(message);
             // It is about the request, and applications show it to their users, so it names no member.
-            case REJECTED -> throw new RaftException.Rejected(answer.message(), null);
+            case REJECTED ->
+                throw OlderPeers.reasonOf(answer).attachTo(new RaftException.Rejected(answer.message(), null));
             case UNKNOWN -> throw new RaftException.OutcomeUnknown(message, null);
             case SESSION_EXPIRED -> throw new RaftException.SessionExpired(message);
             case RESULT_LOST -> throw new RaftException.ResultLost(message, null);
@@ -223,7 +227,12 @@ public final class LeaderForwarding {
         @Nullable
         NodeId leader =
                 cause instanceof RaftException.NotLeader hint ? hint.leader().orElse(null) : null;
-        return new Forwarded(outcome(cause), Bytes.empty(), String.valueOf(cause.getMessage()), leader);
+        String reason = cause instanceof RaftException.Rejected ? ReleasedTexts.nameToSend(cause) : "";
+        return new Forwarded(
+                outcome(cause),
+                Bytes.of(reason.getBytes(StandardCharsets.UTF_8)),
+                String.valueOf(cause.getMessage()),
+                leader);
     }
 
     private static Outcome outcome(RaftException cause) {

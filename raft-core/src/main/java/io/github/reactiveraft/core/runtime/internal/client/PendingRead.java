@@ -3,6 +3,7 @@ package io.github.reactiveraft.core.runtime.internal.client;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.ReadToken;
+import io.github.reactiveraft.api.internal.FailureReason;
 import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -49,7 +50,8 @@ sealed interface PendingRead {
         try {
             return Objects.requireNonNull(state.apply(query), "it answered null");
         } catch (Throwable thrown) {
-            throw new RaftException.Rejected("The query failed: " + thrown, thrown);
+            throw FailureReason.QUERY_FAILED.attachTo(
+                    new RaftException.Rejected("The query failed: " + thrown, thrown));
         }
     }
 

@@ -3,6 +3,7 @@ package io.github.reactiveraft.core.runtime.internal.member;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.Role;
+import io.github.reactiveraft.api.internal.FailureReason;
 import io.github.reactiveraft.api.model.Member;
 import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.core.protocol.Event.MembershipProposed;
@@ -141,17 +142,17 @@ final class MembershipProposer {
     /** Members that were read during a change list future voters as learners. Nobody has asked that they stay so. */
     private void requireAsRead(long version, Membership wanted, Membership now) {
         if (version != report().version()) {
-            throw new RaftException.Rejected(
-                    "The members have been changed since they were read, and are " + now + ": read them again", null);
+            throw FailureReason.CONCURRENT_CHANGE.attachTo(new RaftException.Rejected(
+                    "The members have been changed since they were read, and are " + now + ": read them again", null));
         }
         List<NodeId> heldBack = now.end().voters().stream()
                 .filter(node -> !now.voters().contains(node) && wanted.hasMember(node) && !wanted.hasVoter(node))
                 .toList();
         if (!heldBack.isEmpty()) {
-            throw new RaftException.Rejected(
+            throw FailureReason.CONCURRENT_CHANGE.attachTo(new RaftException.Rejected(
                     "The members were read during a change, so " + heldBack
                             + " would stay without a vote: wait for its end and read them again, or name all members anew",
-                    null);
+                    null));
         }
     }
 

@@ -7,6 +7,7 @@ import io.github.reactiveraft.api.Members;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.PlannedStep;
 import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.internal.FailureReason;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.Member;
 import io.github.reactiveraft.api.model.Membership;
@@ -164,7 +165,8 @@ public final class MembershipRequests {
         // Addresses do not count, because the leader changes them by itself.
         if (now.isDone()
                 && !(members.hasSameNames(wanted) && members.preferred().equals(wanted.preferred()))) {
-            throw new RaftException.Unavailable("Another change has replaced this one: the members are " + members);
+            throw FailureReason.CONCURRENT_CHANGE.attachTo(
+                    new RaftException.Unavailable("Another change has replaced this one: the members are " + members));
         }
         return now.since(before);
     }

@@ -2,6 +2,7 @@ package io.github.reactiveraft.core.runtime.internal.node;
 
 import io.github.reactiveraft.api.RaftStatus;
 import io.github.reactiveraft.api.StorageHealth;
+import io.github.reactiveraft.api.internal.compat.ReleasedTexts;
 import io.github.reactiveraft.api.model.EntryBatch;
 import io.github.reactiveraft.api.model.PeerMessage;
 import io.github.reactiveraft.api.model.RaftRequest;
@@ -22,7 +23,6 @@ import io.github.reactiveraft.core.protocol.Effect.Reply;
 import io.github.reactiveraft.core.protocol.Event;
 import io.github.reactiveraft.core.protocol.Event.PeerIntroduced;
 import io.github.reactiveraft.core.protocol.RaftView;
-import io.github.reactiveraft.core.runtime.internal.diagnosis.DiskRefusalMessage;
 import io.github.reactiveraft.core.runtime.internal.loop.RaftLoop;
 import io.github.reactiveraft.core.runtime.internal.loop.StatusPublisher;
 import java.util.SortedMap;
@@ -175,9 +175,9 @@ public final class InboundRpcs implements RequestHandler {
                 || (storage.isWritable() && admitsBytes.test(append.entries().byteCount()))) {
             return step(rpcId -> new Event.AppendReceived(rpcId, from, append));
         }
-        Refused refusal = storage.isWritable()
-                ? new Refused(Refused.Reason.OVERLOADED, "its state machine is far behind")
-                : DiskRefusalMessage.of(storage);
+        Refused refusal = new Refused(
+                Refused.Reason.OVERLOADED,
+                storage.isWritable() ? "its state machine is far behind" : ReleasedTexts.DISK_REFUSAL + storage);
         AppendEntries heartbeat = new AppendEntries(
                 append.term(), append.leader(), append.previous(), append.commitIndex(), EntryBatch.empty());
         return step(rpcId -> new Event.AppendReceived(rpcId, from, heartbeat))

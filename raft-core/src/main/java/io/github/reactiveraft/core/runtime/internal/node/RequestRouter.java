@@ -2,6 +2,7 @@ package io.github.reactiveraft.core.runtime.internal.node;
 
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.internal.FailureReason;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.PeerMessage;
 import io.github.reactiveraft.api.model.RaftRequest;
@@ -77,7 +78,8 @@ record RequestRouter(
     private Mono<Bytes> answer(NodeId from, PeerMessage message) {
         MessageType type = MessageType.of(message);
         if (type == null) {
-            throw new RaftException.Rejected(loop.view().self() + " does not know this question: upgrade it", null);
+            throw FailureReason.UNKNOWN_QUESTION.attachTo(
+                    new RaftException.Rejected(loop.view().self() + " does not know this question: upgrade it", null));
         }
         return switch (type) {
             case MEMBERS_REPORT -> memberships.report();

@@ -3,6 +3,7 @@ package io.github.reactiveraft.core.storage.internal.file;
 import io.github.reactiveraft.api.ClusterIdentity;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.host.HostAdmin;
+import io.github.reactiveraft.api.internal.FailureReason;
 import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.api.spi.StorageIdentity;
 import io.github.reactiveraft.core.storage.Disk;
@@ -110,8 +111,9 @@ public record IdentityFile(
         if (!owner.equals(asking)
                 && owner.group().equals(HostAdmin.CATALOG_GROUP)
                 && !asking.group().equals(owner.group())) {
-            throw StorageErrors.identity(directory + " belongs to a host (group " + owner.group()
-                    + "), so no single node can use it: start a host on it");
+            throw FailureReason.DIRECTORY_OF_HOST.attachTo(
+                    StorageErrors.identity(directory + " belongs to a host (group " + owner.group()
+                            + "), so no single node can use it: start a host on it"));
         }
         if (!owner.equals(asking)) {
             throw StorageErrors.identity(directory + " belongs to " + owner + ", but was opened for " + asking

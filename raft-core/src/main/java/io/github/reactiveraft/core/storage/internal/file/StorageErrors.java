@@ -1,11 +1,12 @@
 package io.github.reactiveraft.core.storage.internal.file;
 
+import io.github.reactiveraft.api.internal.FailureDetail;
 import io.github.reactiveraft.api.model.SnapshotMeta;
 import io.github.reactiveraft.api.spi.StorageException;
 import io.github.reactiveraft.api.spi.StorageException.Reason;
 import io.github.reactiveraft.core.storage.DiskFullException;
 import java.io.IOException;
-import java.util.List;
+import java.util.Optional;
 
 /** Builds all error messages of the storage: what is wrong, where, and what an operator can do. */
 public final class StorageErrors {
@@ -18,36 +19,43 @@ public final class StorageErrors {
             ". The node puts the file aside and stops. Check the device and start the node again:"
                     + " it uses the previous snapshot and the log, or fetches what is missing from other members";
 
-    private static final String AT = "is damaged at byte ";
-
     private StorageErrors() {}
 
+    private record Damage(String path, long offset, String what) {}
+
+    private record InUse(String directory) {}
+
     public static StorageException corrupt(String path, long offset, String what) {
-        return new StorageException(Reason.CORRUPT, path + " " + AT + offset + ": " + what + ADVICE, null);
+        return damaged(path, offset, what, ADVICE);
+    }
+
+    private static StorageException damaged(String path, long offset, String what, String advice) {
+        String message = path + " is damaged at byte " + offset + ": " + what + advice;
+        return FailureDetail.attach(
+                new StorageException(Reason.CORRUPT, message, null), new Damage(path, offset, what));
+    }
+
+    private static Optional<Damage> damage(StorageException refusal, String path) {
+        return FailureDetail.find(refusal, Damage.class)
+                .filter(damage -> damage.path().equals(path));
     }
 
     /** A message without path and advice, for lists. */
     public static String what(StorageException refusal, String path) {
         String message = String.valueOf(refusal.getMessage());
-        if (!message.startsWith(path + " ")) {
-            return message;
-        }
-        String rest = message.substring(path.length() + 1);
-        for (String advice : List.of(ADVICE, SNAPSHOT_ADVICE)) {
-            if (rest.startsWith(AT) && rest.endsWith(advice)) {
-                return rest.substring(rest.indexOf(": ") + 2, rest.length() - advice.length());
-            }
-        }
-        return rest;
+        return damage(refusal, path)
+                .map(Damage::what)
+                .orElse(message.startsWith(path + " ") ? message.substring(path.length() + 1) : message);
     }
 
-    /** The position that a message names, 0 if it is about a whole file. */
+    /** The position of the damage, 0 if the failure is about a whole file. */
     public static long offset(StorageException refusal, String path) {
-        String message = String.valueOf(refusal.getMessage());
-        String start = path + " " + AT;
-        return message.startsWith(start)
-                ? Long.parseLong(message.substring(start.length(), message.indexOf(": ", start.length())))
-                : 0;
+        return damage(refusal, path).map(Damage::offset).orElse(0L);
+    }
+
+    /** The directory that {@link #inUse} was given; empty for any other failure. */
+    public static Optional<String> directoryInUse(StorageException refusal) {
+        return FailureDetail.find(refusal, InUse.class).map(InUse::directory);
     }
 
     public static StorageException noStorage(String directory) {
@@ -63,7 +71,7 @@ public final class StorageErrors {
     }
 
     public static StorageException snapshot(String path, long offset, String what) {
-        return new StorageException(Reason.CORRUPT, path + " " + AT + offset + ": " + what + SNAPSHOT_ADVICE, null);
+        return damaged(path, offset, what, SNAPSHOT_ADVICE);
     }
 
     /** Damage to a file that snapshots list, with the name that the state machine has for it. */
@@ -123,11 +131,13 @@ public final class StorageErrors {
     }
 
     public static StorageException inUse(String directory) {
-        return new StorageException(
-                Reason.IN_USE,
-                directory
-                        + " is in use by another node or process. Stop that one first. Two nodes cannot share a directory",
-                null);
+        return FailureDetail.attach(
+                new StorageException(
+                        Reason.IN_USE,
+                        directory
+                                + " is in use by another node or process. Stop that one first. Two nodes cannot share a directory",
+                        null),
+                new InUse(directory));
     }
 
     public static StorageException full(String path, DiskFullException cause) {

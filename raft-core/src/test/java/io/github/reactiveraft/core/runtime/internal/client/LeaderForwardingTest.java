@@ -4,6 +4,7 @@ import static io.github.reactiveraft.core.runtime.Words.N2;
 import static io.github.reactiveraft.core.runtime.Words.N3;
 import static io.github.reactiveraft.core.runtime.Words.view;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
@@ -16,6 +17,7 @@ import io.github.reactiveraft.api.RaftException.Rejected;
 import io.github.reactiveraft.api.RaftException.Unavailable;
 import io.github.reactiveraft.api.RaftTiming;
 import io.github.reactiveraft.api.Role;
+import io.github.reactiveraft.api.internal.FailureReason;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.RaftRequest.Forward;
 import io.github.reactiveraft.api.model.RaftResponse;
@@ -96,6 +98,19 @@ class LeaderForwardingTest {
         if (cause instanceof NotLeader hint) {
             assertThat(((NotLeader) heard.get(0)).leader()).isEqualTo(hint.leader());
         }
+    }
+
+    @Test
+    void reasonTravelsAsDataAndOnlyAnOlderLeaderIsJudgedByItsWords() {
+        String words = "The members have changed: read them again";
+        Forwarded reworded = LeaderForwarding.failed(FailureReason.CONCURRENT_CHANGE.attachTo(new Rejected("x", null)));
+        Forwarded ofUser = LeaderForwarding.failed(new Rejected(words, null));
+        Forwarded ofOlderLeader = new Forwarded(Outcome.REJECTED, Bytes.empty(), words, null);
+
+        assertThat(Stream.of(reworded, ofUser, ofOlderLeader))
+                .extracting(answer -> FailureReason.of(catchThrowable(() -> LeaderForwarding.result(N2, answer))))
+                .containsExactly(
+                        FailureReason.CONCURRENT_CHANGE, FailureReason.UNSPECIFIED, FailureReason.CONCURRENT_CHANGE);
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.github.reactiveraft.transport.rsocket.internal.client;
 
 import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.internal.FailureReason;
 import io.github.reactiveraft.api.session.ClusterBinding;
 import io.github.reactiveraft.api.session.ClusterPin;
 import io.github.reactiveraft.api.spi.BatchItem;
@@ -94,7 +95,6 @@ public final class PinnedRequests {
     }
 
     private static boolean isOtherCluster(RaftException failure) {
-        return failure instanceof RaftException.Unavailable
-                && String.valueOf(failure.getMessage()).contains(ClientErrors.OTHER_CLUSTER);
+        return failure instanceof RaftException.Unavailable && FailureReason.OTHER_CLUSTER_ID.isReasonOf(failure);
     }
 }

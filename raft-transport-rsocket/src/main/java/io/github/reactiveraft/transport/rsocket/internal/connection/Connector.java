@@ -1,11 +1,13 @@
 package io.github.reactiveraft.transport.rsocket.internal.connection;
 
+import io.github.reactiveraft.transport.rsocket.internal.wire.ClientErrors;
 import io.github.reactiveraft.transport.rsocket.internal.wire.WireFormat;
 import io.netty.channel.ChannelOption;
 import io.rsocket.RSocket;
 import io.rsocket.core.RSocketConnector;
 import io.rsocket.frame.decoder.PayloadDecoder;
 import io.rsocket.plugins.RSocketInterceptor;
+import io.rsocket.util.DefaultPayload;
 import java.time.Duration;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -69,6 +71,7 @@ public record Connector(
     private RSocketConnector rsocket(String metadataMimeType) {
         return RSocketConnector.create()
                 .metadataMimeType(metadataMimeType)
+                .setupPayload(DefaultPayload.create(ClientErrors.WITH_REASONS))
                 .payloadDecoder(PayloadDecoder.ZERO_COPY)
                 .maxInboundPayloadSize(payloadBytes)
                 .fragment(fragmentBytes)

@@ -55,6 +55,7 @@ public final class FrameConnection implements DuplexConnection {
     private final FragmentLimit partialAnswers;
 
     private boolean isPaused;
+    private volatile boolean wantsReasons;
     private final Sinks.Empty<Void> closed = Sinks.empty();
     private final Sinks.Many<Boolean> room = Sinks.many().multicast().directBestEffort();
 
@@ -140,6 +141,15 @@ public final class FrameConnection implements DuplexConnection {
     public boolean hasRoomFor(Bytes answer, Bytes request) {
         int own = request.length() <= RequestAdmission.SMALL_BYTES ? 0 : request.length();
         return answer.length() <= RequestAdmission.SMALL_BYTES || budget.hasRoom(answer.length(), own);
+    }
+
+    /** Whether the client has asked in its setup frame for the reasons of errors. */
+    public boolean wantsReasons() {
+        return wantsReasons;
+    }
+
+    public void wantsReasons(boolean isWanted) {
+        wantsReasons = isWanted;
     }
 
     /** Sets how to refuse requests when memory is short. Called once it is known who has connected. */

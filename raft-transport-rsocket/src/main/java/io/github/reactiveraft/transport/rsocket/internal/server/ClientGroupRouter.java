@@ -75,7 +75,7 @@ final class ClientGroupRouter implements RSocket {
             handler = group == null || group.equals(local.group()) ? catalog : handlerOf(group);
         } catch (RaftException refused) {
             payload.release();
-            return refusal.apply(ClientErrors.encode(refused));
+            return refusal.apply(ClientErrors.encode(refused, connection.wantsReasons()));
         }
         return interaction.apply(handler, payload);
     }

@@ -89,7 +89,7 @@ final class ClientRequestHandler implements RSocket {
         this.maxBytes = local.entryBytes();
         this.connection = connection;
         connection.refuseWith((stream, header) -> () -> connection.sendFrame(
-                stream, ErrorFrameCodec.encode(connection.alloc(), stream, ClientErrors.encode(outOfMemory()))));
+                stream, ErrorFrameCodec.encode(connection.alloc(), stream, ClientErrors.encode(outOfMemory(), false))));
     }
 
     private static RaftException outOfMemory() {
@@ -104,7 +104,7 @@ final class ClientRequestHandler implements RSocket {
                         (request, trace) -> TraceMetadata.within(
                                 trace,
                                 Mono.using(() -> reserve(cost(request)), reserved -> single(request), this::release)))
-                .onErrorMap(failure -> ClientErrors.encode(asRaftException(failure)))
+                .onErrorMap(failure -> ClientErrors.encode(asRaftException(failure), connection.wantsReasons()))
                 .map(Reply::payload);
     }
 
@@ -116,7 +116,7 @@ final class ClientRequestHandler implements RSocket {
                         Flux::<Reply>error,
                         (request, trace) -> Flux.using(
                                 () -> reserve(cost(request)), reserved -> streams.stream(request), this::release))
-                .onErrorMap(failure -> ClientErrors.encode(asRaftException(failure)))
+                .onErrorMap(failure -> ClientErrors.encode(asRaftException(failure), connection.wantsReasons()))
                 .map(Reply::payload);
     }
 
@@ -237,7 +237,8 @@ final class ClientRequestHandler implements RSocket {
         List<BatchItem> items = Batch.decode(request.data());
         boolean hasCommand = items.stream().anyMatch(item -> item.ticket() != null);
         return CheckedBatch.execute(gateway, items, this::refusalOf).map(outcomes -> () -> {
-            ByteBuf answers = Batch.encodeAnswers(outcomes, failure -> ClientErrors.text(asRaftException(failure)));
+            ByteBuf answers = Batch.encodeAnswers(
+                    outcomes, failure -> ClientErrors.text(asRaftException(failure), connection.wantsReasons()));
             return hasCommand
                     ? ByteBufPayload.create(answers, Reply.metadata(gateway.acknowledgedIndex()))
                     : ByteBufPayload.create(answers);

@@ -3,6 +3,7 @@ package io.github.reactiveraft.transport.rsocket.internal.server;
 import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.internal.FailureReason;
 import io.github.reactiveraft.api.session.ClusterPin;
 import io.github.reactiveraft.api.session.NodeReport;
 import io.github.reactiveraft.api.spi.ClientGateway;
@@ -52,7 +53,7 @@ public final class ClusterIdCheck implements ClientRequest.PinCheck {
     }
 
     private RaftException refusal(@Nullable ClusterId own, @Nullable ClusterId wanted) {
-        return new RaftException.Unavailable(
-                ClientErrors.OTHER_CLUSTER + ClusterPin.refusal(self.value(), own, wanted));
+        return FailureReason.OTHER_CLUSTER_ID.attachTo(new RaftException.Unavailable(
+                ClientErrors.OTHER_CLUSTER + ClusterPin.refusal(self.value(), own, wanted)));
     }
 }

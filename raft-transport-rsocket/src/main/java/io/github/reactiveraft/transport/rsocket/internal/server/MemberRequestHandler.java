@@ -166,7 +166,7 @@ public final class MemberRequestHandler implements RSocket {
     private Mono<RaftResponse> handle(Sender sender, RaftRequest request) {
         Denied denied = permissions.refusalOf(sender.node());
         if (denied != null) {
-            return Mono.error(ClientErrors.encode(denied));
+            return Mono.error(ClientErrors.encode(denied, false));
         }
         caller = sender;
         return Mono.defer(() -> dispatch(sender, request))

@@ -23,6 +23,7 @@ import io.github.reactiveraft.transport.rsocket.internal.tls.ConnectionAuthorize
 import io.github.reactiveraft.transport.rsocket.internal.tls.KeySource;
 import io.github.reactiveraft.transport.rsocket.internal.tls.Permissions;
 import io.github.reactiveraft.transport.rsocket.internal.tls.TlsDialer;
+import io.github.reactiveraft.transport.rsocket.internal.wire.ClientErrors;
 import io.github.reactiveraft.transport.rsocket.internal.wire.ClientRequest;
 import io.github.reactiveraft.transport.rsocket.internal.wire.WireFormat;
 import io.netty.channel.Channel;
@@ -160,23 +161,26 @@ public final class RunningTransport {
         return handler instanceof HostHandler && ClientRequest.HOST_SETUP_MIME.equals(setup.metadataMimeType());
     }
 
-    private RSocket clientResponder(FrameConnection connection, Permissions<Authorizer.Request> permissions) {
+    private RSocket clientResponder(
+            FrameConnection connection, ConnectionSetupPayload setup, Permissions<Authorizer.Request> permissions) {
+        connection.wantsReasons(ClientErrors.WITH_REASONS.equals(setup.getDataUtf8()));
         return handler instanceof HostHandler host
                 ? new ClientGroupRouter(local, host, this::addressOf, connection, permissions)
                 : new ClientRequestHandler(local, handler.clients(), this::addressOf, connection, permissions);
     }
 
     private RSocket responder(Channel channel, FrameConnection connection, ConnectionSetupPayload setup) {
+
         if (ClientRequest.SETUP_MIME.equals(setup.metadataMimeType())) {
             Permissions<Authorizer.Request> permissions =
                     connectionAuthorizer == null ? Permissions.all() : connectionAuthorizer.client(channel, setup);
-            return clientResponder(connection, permissions);
+            return clientResponder(connection, setup, permissions);
         }
         Permissions<NodeId> permissions =
                 connectionAuthorizer == null ? Permissions.all() : connectionAuthorizer.member(channel);
         if (isHostAsClient(setup)) {
             acceptedConnections.markMember(channel);
-            return clientResponder(connection, Permissions.all());
+            return clientResponder(connection, setup, Permissions.all());
         }
         MemberRequestHandler members = new MemberRequestHandler(local, handler, refusals, connection, permissions);
         connection.onClose().subscribe(none -> {}, failure -> {}, members::disconnected);

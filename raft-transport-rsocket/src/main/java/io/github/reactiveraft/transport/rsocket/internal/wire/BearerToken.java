@@ -39,7 +39,8 @@ public final class BearerToken {
         CompositeByteBuf metadata = allocator.compositeBuffer();
         CompositeMetadataCodec.encodeAndAddMetadata(metadata, allocator, MIME, bearer);
         // Copies and releases the buffers.
-        return DefaultPayload.create(Unpooled.EMPTY_BUFFER, metadata);
+        return DefaultPayload.create(
+                Unpooled.copiedBuffer(ClientErrors.WITH_REASONS, StandardCharsets.UTF_8), metadata);
     }
 
     /** Null if there is none; throws {@link Denied} if there is something else. */

@@ -3,6 +3,8 @@ package io.github.reactiveraft.transport.rsocket.internal.wire;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftException.Denied;
 import io.github.reactiveraft.api.RaftException.Denied.Reason;
+import io.github.reactiveraft.api.internal.FailureReason;
+import io.github.reactiveraft.api.internal.compat.ReleasedTexts;
 import io.rsocket.exceptions.ApplicationErrorException;
 import io.rsocket.exceptions.RejectedSetupException;
 import java.nio.channels.ClosedChannelException;
@@ -22,16 +24,24 @@ public final class ClientErrors {
 
     private static final Pattern NUMBER = Pattern.compile("[0-9]{1,18}");
 
-    private static final String ROUTE_LIST = "; there are raft/v1/";
-    private static final Pattern KNOWN_ROUTES = Pattern.compile("Unknown route; there are raft/v1/([^/]+)/([^/]+)/\\[");
+    /** The data of a setup frame that asks for a {@link FailureReason} behind the code, as in {@code CODE:REASON}. */
+    public static final String WITH_REASONS = "raft-reasons";
 
     /** Follows {@code REJECTED}, so that clients which do not know it still see that nothing was done. */
     private static final String DENIED = "DENIED ";
 
     private ClientErrors() {}
 
-    public static ApplicationErrorException encode(RaftException failure) {
-        return new ApplicationErrorException(text(failure));
+    public static ApplicationErrorException encode(RaftException failure, boolean withReason) {
+        return new ApplicationErrorException(text(failure, withReason));
+    }
+
+    /** Only a client that has asked for reasons may get one: any other would not know the code. */
+    public static String text(RaftException failure, boolean withReason) {
+        // An overload has no reason, and comes in floods, so its words are not searched.
+        String reason =
+                withReason && !(failure instanceof RaftException.Overloaded) ? ReleasedTexts.nameToSend(failure) : "";
+        return reason.isEmpty() ? text(failure) : text(failure).replaceFirst(" ", ":" + reason + " ");
     }
 
     public static String text(RaftException failure) {
@@ -106,33 +116,36 @@ public final class ClientErrors {
                 : refused;
     }
 
-    /** Whether a failure is a rejection that any member would give. The wire has no code for an unknown route. */
+    /** Whether a failure is a rejection that any member would give. */
     public static boolean isAboutRequest(Throwable failure) {
         return failure.getClass() == RaftException.Rejected.class
-                && !String.valueOf(failure.getMessage()).contains(ROUTE_LIST);
+                && !FailureReason.UNKNOWN_ROUTE.isReasonOf(failure)
+                && !FailureReason.OTHER_CLUSTER_NAME.isReasonOf(failure);
     }
 
     public static boolean isUnknownRoute(Throwable failure, String prefix) {
         return failure instanceof RaftException.Rejected
-                && String.valueOf(failure.getMessage()).contains(prefix + "[");
+                && ReleasedTexts.routesOf(failure).stream()
+                        .anyMatch(known -> known.prefix().equals(prefix));
     }
 
     /** Explains the refusal of a node whose cluster or group has another name; returns any other failure as it is. */
     public static RaftException withOtherName(RaftException failure, String node, String prefix) {
-        if (!(failure instanceof RaftException.Rejected) || isUnknownRoute(failure, prefix)) {
+        ReleasedTexts.Routes known = ReleasedTexts.routesOf(failure).orElse(null);
+        if (!(failure instanceof RaftException.Rejected)
+                || known == null
+                || known.prefix().equals(prefix)) {
             return failure;
         }
-        Matcher known = KNOWN_ROUTES.matcher(String.valueOf(failure.getMessage()));
-        return known.find()
-                ? new RaftException.Rejected(
-                        node + " belongs to the cluster named " + known.group(1) + ", group " + known.group(2)
-                                + ": correct the client's cluster name, group or seeds. It said: "
-                                + failure.getMessage(),
-                        failure)
-                : failure;
+        RaftException explained = new RaftException.Rejected(
+                node + " belongs to the cluster named " + known.cluster() + ", group " + known.group()
+                        + ": correct the client's cluster name, group or seeds. It said: " + failure.getMessage(),
+                failure);
+        boolean isSameCluster = prefix.startsWith("raft/v1/" + known.cluster() + "/");
+        return isSameCluster ? explained : FailureReason.OTHER_CLUSTER_NAME.attachTo(explained);
     }
 
-    private static RaftException rejected(String node, String text, @Nullable Throwable error) {
+    private static RaftException rejected(String node, String text, FailureReason why, @Nullable Throwable error) {
         for (Reason reason : Reason.values()) {
             String start = DENIED + reason + " ";
             if (text.startsWith(start)) {
@@ -140,22 +153,28 @@ public final class ClientErrors {
             }
         }
         // Applications show a rejection to their users. Only an unknown route is about the member, not the request.
-        return new RaftException.Rejected(text.contains(ROUTE_LIST) ? node + ": " + text : text, error);
+        return new RaftException.Rejected(why == FailureReason.UNKNOWN_ROUTE ? node + ": " + text : text, error);
     }
 
     public static RaftException decode(String node, String text, @Nullable Throwable error) {
         int space = text.indexOf(' ');
-        String message = node + ": " + text.substring(space + 1);
-        return switch (space < 0 ? "" : text.substring(0, space).toUpperCase(Locale.ROOT)) {
-            case "NOT_LEADER", "UNAVAILABLE", "CLOSED" -> new RaftException.Unavailable(message);
-            case "OVERLOADED" -> new RaftException.Overloaded(message);
-            case "COMPACTED" -> new RaftException.Compacted(message, availableFrom(text.substring(space + 1)));
-            case "FOREIGN_POSITION" -> new RaftException.ForeignPosition(message);
-            case "REJECTED" -> rejected(node, text.substring(space + 1), error);
-            case "RESULT_LOST" -> new RaftException.ResultLost(message, error);
-            case "SESSION_EXPIRED" -> new RaftException.SessionExpired(message);
-            default -> new RaftException.OutcomeUnknown(message, error);
-        };
+        String[] code = text.substring(0, Math.max(space, 0)).split(":", 2);
+        String words = text.substring(space + 1);
+        FailureReason reason = code[0].equals("OVERLOADED")
+                ? FailureReason.UNSPECIFIED
+                : ReleasedTexts.reasonOf(code.length > 1 ? code[1] : "", words);
+        String message = node + ": " + words;
+        return reason.attachTo(
+                switch (code[0].toUpperCase(Locale.ROOT)) {
+                    case "NOT_LEADER", "UNAVAILABLE", "CLOSED" -> new RaftException.Unavailable(message);
+                    case "OVERLOADED" -> new RaftException.Overloaded(message);
+                    case "COMPACTED" -> new RaftException.Compacted(message, availableFrom(words));
+                    case "FOREIGN_POSITION" -> new RaftException.ForeignPosition(message);
+                    case "REJECTED" -> rejected(node, words, reason, error);
+                    case "RESULT_LOST" -> new RaftException.ResultLost(message, error);
+                    case "SESSION_EXPIRED" -> new RaftException.SessionExpired(message);
+                    default -> new RaftException.OutcomeUnknown(message, error);
+                });
     }
 
     /** Without an answer, a read was not done: it can be repeated. */

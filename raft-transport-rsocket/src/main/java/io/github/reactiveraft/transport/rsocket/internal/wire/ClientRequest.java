@@ -5,6 +5,7 @@ import io.github.reactiveraft.api.Members;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.WatchPosition;
+import io.github.reactiveraft.api.internal.FailureReason;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.Ticket;
 import io.github.reactiveraft.api.session.Topics;
@@ -341,7 +342,8 @@ public record ClientRequest(
                 return operation;
             }
         }
-        throw new RaftException.Rejected("Unknown route; there are " + prefix + routes(), null);
+        throw FailureReason.UNKNOWN_ROUTE.attachTo(
+                new RaftException.Rejected("Unknown route; there are " + prefix + routes(), null));
     }
 
     private static List<String> routes() {

@@ -75,8 +75,8 @@ class ClientIdentityTest {
                     socket.requestStream(ClientRequest.forClusterWithoutId(request.payload(prefix))));
             StepVerifier.create(answers)
                     .expectErrorSatisfies(failure -> assertThat(failure.getSuppressed())
-                            .filteredOn(
-                                    one -> String.valueOf(one.getMessage()).startsWith("UNAVAILABLE OTHER_CLUSTER n1"))
+                            .filteredOn(one -> String.valueOf(one.getMessage())
+                                    .startsWith("UNAVAILABLE:OTHER_CLUSTER_ID OTHER_CLUSTER n1"))
                             .hasSize(2))
                     .verify(Peers.SOON);
         }

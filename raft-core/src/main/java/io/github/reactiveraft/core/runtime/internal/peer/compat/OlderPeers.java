@@ -1,11 +1,14 @@
 package io.github.reactiveraft.core.runtime.internal.peer.compat;
 
+import io.github.reactiveraft.api.internal.FailureReason;
+import io.github.reactiveraft.api.internal.compat.ReleasedTexts;
 import io.github.reactiveraft.api.model.RaftRequest;
 import io.github.reactiveraft.api.model.RaftResponse;
 import io.github.reactiveraft.api.model.RaftResponse.Forwarded;
 import io.github.reactiveraft.api.model.RaftResponse.Refused;
 import io.github.reactiveraft.api.spi.PeerReply;
 import io.github.reactiveraft.core.protocol.Handshake;
+import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
@@ -19,7 +22,13 @@ public final class OlderPeers {
         return (response instanceof Refused refused && refused.reason() == Refused.Reason.MALFORMED)
                 || (response instanceof Forwarded answer
                         && answer.outcome() == Forwarded.Outcome.REJECTED
-                        && answer.message().contains("does not know this question"));
+                        && reasonOf(answer) == FailureReason.UNKNOWN_QUESTION);
+    }
+
+    /** Why a request was rejected. Members up to release 0.5 leave the payload empty, and say it only in words. */
+    public static FailureReason reasonOf(Forwarded rejected) {
+        return ReleasedTexts.reasonOf(
+                StandardCharsets.UTF_8.decode(rejected.payload().buffer()).toString(), rejected.message());
     }
 
     /**

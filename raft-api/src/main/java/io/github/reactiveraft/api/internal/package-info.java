@@ -1,0 +1,5 @@
+/** What failures carry for the library's own decisions. Internal: may change in any release. */
+@NullMarked
+package io.github.reactiveraft.api.internal;
+
+import org.jspecify.annotations.NullMarked;
