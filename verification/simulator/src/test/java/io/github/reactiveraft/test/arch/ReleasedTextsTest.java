@@ -27,6 +27,16 @@ class ReleasedTextsTest {
             transport/rsocket/internal/wire/ClientRequest | Unknown route; there are
             api/session/PayloadCodec | Cannot be decoded
             core/runtime/internal/client/PendingRead | The query failed
+            core/runtime/internal/member/MembershipProposer | wait for its end and read them again
+            core/runtime/internal/node/InboundRpcs | 'The disk takes no entries: '
+            transport/rsocket/internal/server/ClusterIdCheck | 'OTHER_CLUSTER '
+            transport/rsocket/internal/wire/RequestHeader | : check the addresses of peers
+            tables/internal/machine/CommandCheck | is not at feature level
+            tables/internal/machine/CommandCheck | has no idempotency keys
+            tables/internal/machine/CommandRunner | is not at feature level
+            tables/internal/machine/QueryRunner | 'The service has no '
+            tables/internal/machine/StateView | 'The limit of a page must be at least 1, but is '
+            tables/internal/protocol/RangeKeys | ' is not the cursor of a page of this range'
             """)
     void senderStillHasTheWords(String sender, String words) throws IOException {
         String file = "/io/github/reactiveraft/" + sender + ".class";

@@ -101,7 +101,7 @@ class TidyTest {
                 .collect(Collectors.joining(" "));
     }
 
-    private static Stream<Path> sources() {
+    static Stream<Path> sources() {
         return modules(PROJECT)
                 .map(module -> module.resolve("src"))
                 .filter(Files::isDirectory)
