@@ -5,6 +5,7 @@ import io.github.reactiveraft.api.CommandVersions;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.internal.FailureReason;
 import io.github.reactiveraft.cli.connection.ClusterReport;
 import io.github.reactiveraft.cli.connection.ConnectedCommand;
 import io.github.reactiveraft.cli.connection.Upgrade;
@@ -65,7 +66,7 @@ public final class VersionsCommand extends ConnectedCommand {
                 .commandVersions()
                 .onErrorComplete(failure -> failure instanceof RaftException.Unavailable
                         && report.isPresent()
-                        && !String.valueOf(failure.getMessage()).contains("knows no group"))
+                        && !FailureReason.NO_SUCH_GROUP.isReasonOf(failure))
                 .block();
         if (versions == null) {
             Upgrade known = Upgrade.of(report.orElseThrow().get());

@@ -92,6 +92,18 @@ class HealthTest {
     }
 
     @Test
+    void memberThatIsBehindSaysSoInItsDiagnosis() {
+        cluster.kill(2);
+        add(100);
+        cluster.boot(2);
+
+        await(() -> cluster.node(2).filter(node -> node.health().reason().contains("is behind")).isPresent());
+
+        assertThat(node(2).diagnosis().isHealthy()).isFalse();
+        assertThat(node(2).diagnosis().sentence()).isEqualTo(node(2).health().reason());
+    }
+
+    @Test
     void restartedClusterIsReadyOnlyWithItsState() {
         long index = add(100);
         IntStream.range(0, 3).forEach(cluster::kill);

@@ -2,8 +2,6 @@ package io.github.reactiveraft.test.arch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.reactiveraft.api.internal.compat.ReleasedTexts;
-import io.github.reactiveraft.api.internal.FailureReason;
 import com.sun.source.tree.CompilationUnitTree;
 import com.sun.source.tree.ExpressionTree;
 import com.sun.source.tree.IdentifierTree;
@@ -54,10 +52,6 @@ class MessageWordsTest {
             "ConsumerWorker.report",
             "TransportLifecycleContract.busyAddressFailsTheStartAndStaysWithItsOwner");
 
-    /** Classes that still decide by words. Delete this list with its last entry. */
-    private static final Set<String> NOT_CONVERTED_YET =
-            Set.of("DiagnoseCommand", "Findings", "PeerProblems", "Reporter", "VersionsCommand");
-
     @Test
     void onlyTheTableOfReleasedTextsReadsAMessage() throws IOException {
         List<Path> sources = TidyTest.sources()
@@ -71,9 +65,7 @@ class MessageWordsTest {
                     null, files, null, List.of("-proc:none"), null, files.getJavaFileObjectsFromPaths(sources));
             for (CompilationUnitTree unit : parser.parse()) {
                 String type = unit.getSourceFile().getName().replaceAll(".*[/\\\\]|\\.java$", "");
-                if (!NOT_CONVERTED_YET.contains(type)) {
-                    new Readers(type, readers).scan(unit, "<field>");
-                }
+                new Readers(type, readers).scan(unit, "<field>");
             }
         }
 

@@ -21,7 +21,8 @@ import java.util.stream.Stream;
 /** The problems of a node at one moment, and the diagnosis and the health that follow from them. Immutable. */
 public final class NodeProblems {
 
-    private static final Set<ProblemCode> TASKS = Set.of(ProblemCode.TASK_FAILING, ProblemCode.HEAP_FULL);
+    private static final Set<ProblemCode> TASKS =
+            Set.of(ProblemCode.TASK_FAILING, ProblemCode.NO_SPACE, ProblemCode.HEAP_FULL);
 
     private final NodeFacts facts;
     private final List<Problem> all;

@@ -2,8 +2,8 @@ package io.github.reactiveraft.core.runtime.internal.diagnosis;
 
 import io.github.reactiveraft.api.Health.Readiness;
 import io.github.reactiveraft.api.NodeId;
-import io.github.reactiveraft.api.StorageHealth;
-import io.github.reactiveraft.api.host.HostAdmin;
+import io.github.reactiveraft.api.internal.FailureReason;
+import io.github.reactiveraft.api.internal.compat.ReleasedTexts;
 import io.github.reactiveraft.api.model.RaftResponse.Refused;
 import io.github.reactiveraft.api.model.RaftResponse.Refused.Reason;
 import io.github.reactiveraft.api.model.RaftResponse.Status;
@@ -191,21 +191,21 @@ final class PeerProblems {
             case CLUSTER ->
                 problem(
                         ProblemCode.OTHER_CLUSTER,
-                        gist(refusal),
+                        ReleasedTexts.withoutAdvice(refusal),
                         "cannot be reached, as a member of another cluster answers there",
                         CORRECT_ADDRESS + ", or the name of one of the clusters");
             case GROUP ->
                 problem(
                         ProblemCode.OTHER_GROUP,
-                        gist(refusal),
+                        ReleasedTexts.withoutAdvice(refusal),
                         "cannot be reached, as a member of another group answers there",
-                        refusal.message().contains("'" + HostAdmin.CATALOG_GROUP + "'")
+                        ReleasedTexts.reasonOf(refusal) == FailureReason.HOST_AND_SINGLE_NODE
                                 ? "restart all members as hosts or all as single nodes, because %s and this node differ in that"
                                 : CORRECT_ADDRESS + ", or the name of one of the groups");
             case VERSION ->
                 problem(
                         ProblemCode.OTHER_VERSION,
-                        gist(refusal),
+                        ReleasedTexts.withoutAdvice(refusal),
                         "speaks another version of the protocol",
                         "install the same release on %s and on this node");
             case SENDER ->
@@ -230,20 +230,14 @@ final class PeerProblems {
     }
 
     private Problem overloaded(Refused refusal) {
-        for (StorageHealth health : new StorageHealth[] {StorageHealth.FULL, StorageHealth.STALLED}) {
-            if (refusal.equals(DiskRefusalMessage.of(health))) {
-                return health == StorageHealth.FULL
-                        ? problem(
-                                ProblemCode.DISK_FULL, "takes no entries, as the disk is full", "free some space on %s")
-                        : problem(ProblemCode.DISK_STALLED, "takes no entries, as the disk has stalled", SEE_TO_DISK);
-            }
-        }
-        return problem(ProblemCode.OVERLOADED, refusal.message(), "has too much to do", "see what keeps %s busy");
-    }
-
-    /** A refusal's message without the advice behind the colon. */
-    private static String gist(Refused refusal) {
-        return refusal.message().replaceFirst(": .*", "");
+        return switch (ReleasedTexts.reasonOf(refusal)) {
+            case DISK_FULL ->
+                problem(ProblemCode.DISK_FULL, "takes no entries, as the disk is full", "free some space on %s");
+            case DISK_STALLED ->
+                problem(ProblemCode.DISK_STALLED, "takes no entries, as the disk has stalled", SEE_TO_DISK);
+            default ->
+                problem(ProblemCode.OVERLOADED, refusal.message(), "has too much to do", "see what keeps %s busy");
+        };
     }
 
     private Problem problem(ProblemCode code, String predicate, String remedy) {

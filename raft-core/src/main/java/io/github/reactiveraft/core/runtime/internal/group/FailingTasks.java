@@ -2,6 +2,7 @@ package io.github.reactiveraft.core.runtime.internal.group;
 
 import io.github.reactiveraft.api.session.ProblemCode;
 import io.github.reactiveraft.api.spi.NodeTime;
+import io.github.reactiveraft.api.spi.StorageException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -47,7 +48,7 @@ public final class FailingTasks {
     }
 
     private Task add(Task task) {
-        monitor(task::problem);
+        tasks.add(task::failing);
         return task;
     }
 
@@ -72,7 +73,7 @@ public final class FailingTasks {
         return tasks.stream().flatMap(task -> task.get().stream()).toList();
     }
 
-    private record Failure(String problem, long nanos) {}
+    private record Failure(Failing failing, long nanos) {}
 
     /** Warns when it begins to fail, and says when that is over. */
     public final class Task {
@@ -89,7 +90,10 @@ public final class FailingTasks {
             LOG.atLevel(problem().isEmpty() ? Level.WARN : Level.DEBUG)
                     .setCause(cause)
                     .log("node={} {}", node, problem);
-            latest = new Failure(problem, time.nanos());
+            boolean lacksSpace =
+                    cause instanceof StorageException storage && storage.reason() == StorageException.Reason.FULL;
+            latest = new Failure(
+                    new Failing(lacksSpace ? ProblemCode.NO_SPACE : ProblemCode.TASK_FAILING, problem), time.nanos());
         }
 
         public void succeeded() {
@@ -100,10 +104,14 @@ public final class FailingTasks {
         }
 
         public Optional<String> problem() {
+            return failing().map(Failing::predicate);
+        }
+
+        private Optional<Failing> failing() {
             Failure failure = latest;
             return failure == null || time.nanos() - failure.nanos() > lastingNanos
                     ? Optional.empty()
-                    : Optional.of(failure.problem());
+                    : Optional.of(failure.failing());
         }
     }
 }

@@ -8,7 +8,6 @@ import io.github.reactiveraft.api.Role;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.api.model.RaftResponse.Forwarded;
-import io.github.reactiveraft.api.model.RaftResponse.Refused;
 import io.github.reactiveraft.core.protocol.RaftView;
 import io.github.reactiveraft.core.replicated.Replica;
 import io.github.reactiveraft.core.replicated.VersionEntry;
@@ -17,6 +16,7 @@ import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.loop.RaftLoop;
 import io.github.reactiveraft.core.runtime.internal.peer.MessageType;
 import io.github.reactiveraft.core.runtime.internal.peer.PeerClients;
+import io.github.reactiveraft.core.runtime.internal.peer.compat.OlderPeers;
 import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.SortedMap;
@@ -177,9 +177,7 @@ final class VersionSwitch {
                             && answer.payload().length() == Integer.BYTES) {
                         return answer.payload().buffer().getInt();
                     }
-                    return reply.response() instanceof Refused refused && refused.reason() == Refused.Reason.MALFORMED
-                            ? 1
-                            : 0;
+                    return OlderPeers.isUnknown(reply.response()) ? 1 : 0;
                 })
                 .defaultIfEmpty(0);
     }

@@ -24,6 +24,7 @@ import io.github.reactiveraft.core.runtime.internal.loop.StatusPublisher;
 import io.github.reactiveraft.core.runtime.internal.peer.MessageType;
 import io.github.reactiveraft.core.runtime.internal.peer.PeerClient;
 import io.github.reactiveraft.core.runtime.internal.peer.PeerClients;
+import io.github.reactiveraft.core.runtime.internal.peer.compat.OlderPeers;
 import java.io.File;
 import java.time.Duration;
 import java.util.List;
@@ -122,7 +123,7 @@ public final class Reporter {
         return peer.ask(MessageType.REPORT.message(), PEER_TIMEOUT)
                 .map(PeerReply::response)
                 .ofType(Forwarded.class)
-                .flatMapIterable(answer -> answer.message().contains("does not know this question")
+                .flatMapIterable(answer -> OlderPeers.isUnknown(answer)
                         ? List.of(MemberReport.ofOlderRelease(peer.id()))
                         : MemberReport.decode(
                                 Codec.utf8().decode(answer.payload().buffer())));

@@ -50,8 +50,8 @@ public record ProblemCheck(
     /** By then, every timeout that a fault causes has ended, and the elections are over. */
     private static final Duration NOTICED = Duration.ofSeconds(12);
 
-    /** A pause is worth a warning for a while after it has ended. */
-    private static final Duration FORGOTTEN = Duration.ofSeconds(40);
+    /** A pause is worth a warning for some seconds after its end, and a snapshot is tried again after minutes. */
+    private static final Duration FORGOTTEN = Duration.ofMinutes(11);
 
     private static final Duration ROUND = Duration.ofSeconds(1);
     private static final Duration ANSWERED = Duration.ofSeconds(30);
@@ -114,18 +114,19 @@ public record ProblemCheck(
         // A member that is cut off cannot tell that from the death of all others, so the real client asks the leader.
         network.firewall().block(reader, victim.id(), Firewall.Action.REJECT);
         Runnable repair = inject(fault, victim);
-        Disposable commands = Flux.interval(Duration.ZERO, ROUND, simulation.scheduler())
-                .onBackpressureDrop()
-                .concatMap(round -> load.onErrorComplete(RaftException.class), 0)
-                .subscribe(done -> {}, simulation::fail);
+        Disposable commands = startLoad();
         simulation.advance(NOTICED);
+        // With only two members, nothing tells at which end their connection is broken.
+        boolean isEitherEnd = members.size() == 2 && fault == OneFault.NO_OUTGOING_CONNECTIONS;
         List<Tree> found = await(
                 NOTICED,
                 "The one fault " + fault + " of " + victim.id() + " is not reported as its one problem",
                 trees -> trees.isEmpty()
                         ? !fault.isAlwaysNoticed()
                         : trees.size() == 1
-                                && victim.id().equals(trees.get(0).cause().member()));
+                                && (isEitherEnd
+                                        || victim.id()
+                                                .equals(trees.get(0).cause().member())));
         commands.dispose();
         repair.run();
         network.firewall().open();
@@ -160,7 +161,16 @@ public record ProblemCheck(
     }
 
     private void requireNoProblem() {
+        Disposable commands = startLoad();
         await(FORGOTTEN, "A cluster without a fault has problems", List::isEmpty);
+        commands.dispose();
+    }
+
+    private Disposable startLoad() {
+        return Flux.interval(ROUND, simulation.scheduler())
+                .onBackpressureDrop()
+                .concatMap(round -> load.onErrorComplete(RaftException.class), 0)
+                .subscribe(done -> {}, simulation::fail);
     }
 
     private List<Tree> await(Duration limit, String complaint, Predicate<List<Tree>> isRight) {
