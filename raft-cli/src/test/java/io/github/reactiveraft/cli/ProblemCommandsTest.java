@@ -53,6 +53,7 @@ class ProblemCommandsTest extends HostFixture {
     @Test
     void crashedStateMachineIsOneProblemAndComesBeforeADeadHost() {
         moreKinds = server -> server.kind("fragile", group -> new Fragile());
+        electionTimeout = ABOVE_ANY_PAUSE;
         bootstrap(3);
         raft("groups create bank --kind echo --shards 6").done();
         raft("groups create zebra --kind fragile --hosts h1").done();
@@ -73,6 +74,7 @@ class ProblemCommandsTest extends HostFixture {
 
     @Test
     void twoDeadHostsAreTwoProblems() {
+        electionTimeout = ABOVE_ANY_PAUSE;
         bootstrap(3);
         raft("groups create bank --kind echo --shards 6").done();
         stop(2);
