@@ -70,6 +70,9 @@ class ProblemCommandsTest extends HostFixture {
         assertThat(raft("groups --problems").out())
                 .contains("poisoned by this", "zebra has no leader")
                 .doesNotContain("bank");
+        assertThat(json(raft("versions --json")).get("canRollBackApplication").isNull())
+                .as("the stopped group cannot tell whether it has switched")
+                .isTrue();
     }
 
     @Test

@@ -7,6 +7,7 @@ import io.github.reactiveraft.api.host.GroupSpec;
 import java.time.Duration;
 import java.util.Map;
 import java.util.function.Consumer;
+import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
 
 /** A disk that does not work stops a rolling restart, though the catalog and idle groups have nothing to write. */
@@ -20,10 +21,16 @@ class HostHealthTest {
     }
 
     @Seeds(2)
-    void hostIsNotReadyWhileItsDiskHasStalled(RaftClusters clusters) {
+    void hostIsNotReadyWhileItsDiskHasStalledThoughAGroupServesReads(RaftClusters clusters) {
         HostCluster hosts = hosts(clusters);
 
+        var idle = hosts.backgroundClient().group("idle", new Sum());
+        Disposable reads = Flux.interval(Duration.ofMillis(20), hosts.scheduler())
+                .flatMap(tick -> idle.read("").onErrorComplete())
+                .subscribe();
+
         expectUnreadyBetween(hosts, hosts::stallDisk, hosts::resumeDisk, "finishes no writes");
+        reads.dispose();
     }
 
     private static HostCluster hosts(RaftClusters clusters) {

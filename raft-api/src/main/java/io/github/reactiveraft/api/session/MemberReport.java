@@ -75,7 +75,15 @@ public record MemberReport(
             Diagnosis diagnosis,
             List<String> failingTasks,
             SortedMap<String, Long> figures,
-            List<Problem> problems) {}
+            List<Problem> problems) {
+
+        /** Whether it is ready, and so has a recent state, and has told all of its figures. */
+        public boolean isCurrent() {
+            return problems.isEmpty()
+                    ? diagnosis.isHealthy() || role == Role.LEADER
+                    : problems.stream().noneMatch(one -> one.affectsProbes() || one.code() == ProblemCode.NO_REPORT);
+        }
+    }
 
     /** Asks a {@link Source}. Anything else, such as a host without a replica of the group, is unavailable. */
     public static Mono<List<MemberReport>> from(Object source, @Nullable NodeId through) {

@@ -54,7 +54,7 @@ public record Problem(
             @Nullable NodeId reporter) {
 
         /** Whether others say this of the member, which knows its own state better. */
-        boolean isHearsay() {
+        public boolean isHearsay() {
             return member != null && !member.equals(reporter);
         }
     }
@@ -123,6 +123,11 @@ public record Problem(
     /** The sentence stays. */
     public Problem with(Subject other) {
         return new Problem(code, other, severity, readiness, isLive, suspects, Wording.whole(sentence()));
+    }
+
+    /** For one who knows better what it is. */
+    public Problem as(ProblemCode other, String sentence) {
+        return new Problem(other, subject, severity, readiness, isLive, suspects, Wording.whole(sentence));
     }
 
     public Problem withProbes(Readiness ofReadiness, boolean ofLiveness) {

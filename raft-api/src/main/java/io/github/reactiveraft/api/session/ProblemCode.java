@@ -86,6 +86,7 @@ public enum ProblemCode {
         /** All about one member. The fault is that of its machine, so it is a cause in all groups. */
         MACHINE,
         MEMBER,
+        /** All about one group, or about the shards of one name. */
         GROUP,
         CLUSTER,
         /** All with the same text. */
@@ -120,6 +121,11 @@ public enum ProblemCode {
     /** Whether it can keep a member from taking part in elections and commits. */
     public boolean isObstacle() {
         return depth.compareTo(Depth.RESULT) < 0;
+    }
+
+    /** Whether it is an obstacle that needs no further explanation. */
+    public boolean isFault() {
+        return depth == Depth.FAULT;
     }
 
     /** Whether it says no more than that a member does not answer. */

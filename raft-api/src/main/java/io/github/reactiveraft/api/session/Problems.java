@@ -19,6 +19,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +37,10 @@ public final class Problems {
             .thenComparing(tree -> tree.all().noneMatch(Problem::affectsProbes))
             .thenComparing(tree -> tree.cause().code());
 
+    /** With more problems of one code, they are all listed as one, so that they push no other cause out of sight. */
+    private static final int MAX_ALIKE = 5;
+
+    private final Set<ProblemCode> frequent = new HashSet<>();
     private final Map<List<?>, Tree> trees = new LinkedHashMap<>();
     private final Set<List<?>> seen = new HashSet<>();
 
@@ -68,6 +73,14 @@ public final class Problems {
     /** Among problems that say the same, the first one is kept. Takes linear time, apart from sorting. */
     public static List<Tree> arrange(Collection<Problem> found) {
         Problems problems = new Problems();
+        found.stream()
+                .filter(one -> one.code().unit == Unit.GROUP || one.code().unit == Unit.TASK)
+                .collect(Collectors.groupingBy(Problem::code, Collectors.mapping(Problems::unitOf, Collectors.toSet())))
+                .forEach((code, units) -> {
+                    if (units.size() > MAX_ALIKE) {
+                        problems.frequent.add(code);
+                    }
+                });
         found.stream().sorted(CAUSES_FIRST.thenComparing(Problem::code)).forEach(problems::add);
         Comparator<Problem> worstFirst = Comparator.comparing(Problem::severity).thenComparing(Problem::code);
         return problems.trees.values().stream()
@@ -124,12 +137,7 @@ public final class Problems {
 
     private void addAsCause(Problem problem) {
         ProblemCode code = problem.code();
-        Object unit = switch (code.unit) {
-            case MACHINE, MEMBER -> problem.member();
-            case GROUP -> problem.group();
-            case CLUSTER -> "";
-            case TASK -> problem.sentence();
-        };
+        String unit = frequent.contains(code) ? "" : unitOf(problem);
         Tree tree = trees.computeIfAbsent(key(code, unit), first -> new Tree(problem, new ArrayList<>()));
         if (!tree.cause().equals(problem)) {
             tree.consequences().add(problem);
@@ -139,6 +147,15 @@ public final class Problems {
                     key(problem.member(), code.unit == Unit.MACHINE ? null : problem.group()),
                     new Obstacle(problem, tree));
         }
+    }
+
+    private static String unitOf(Problem problem) {
+        return switch (problem.code().unit) {
+            case MACHINE, MEMBER -> String.valueOf(problem.member());
+            case GROUP -> String.valueOf(problem.group()).replaceFirst("[.].*", "");
+            case CLUSTER -> "";
+            case TASK -> problem.sentence();
+        };
     }
 
     private static List<?> key(@Nullable Object... parts) {

@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -88,6 +89,19 @@ class ProblemsTest {
     @Test
     void manyGroupsThatElectAreOneProblem() {
         assertThat(arranged(outage("a"), outage("b"), outage("a"))).containsExactly("[NO_LEADER a, NO_LEADER b]");
+    }
+
+    @Test
+    void shardsOfOneNameOrManyGroupsWithTheSameFaultAreOneProblem() {
+        assertThat(arranged(
+                        own(ProblemCode.STOPPED, "a.0of2", H1),
+                        own(ProblemCode.STOPPED, "a.1of2", H2),
+                        own(ProblemCode.STOPPED, "b", H2)))
+                .containsExactly("[STOPPED a.0of2, STOPPED a.1of2]", "[STOPPED b]");
+        assertThat(arranged(IntStream.range(0, 6)
+                        .mapToObj(number -> own(ProblemCode.STOPPED, "g" + number, H1))
+                        .toArray(Problem[]::new)))
+                .hasSize(1);
     }
 
     @Test

@@ -55,9 +55,9 @@ public final class DiagnoseCommand extends ConnectedCommand {
     /** @param asked of the member that was asked, which names all members with the same problem in one sentence */
     private int show(ClusterReport report, Diagnosis asked, @Nullable String id) {
         Optional<ListedProblem> first = report.problems().stream()
-                .filter(problem ->
-                        !problem.warning() || problem.full() || problem.code().cause() == asked.cause())
-                .filter(problem -> problem.code().cause() != Diagnosis.Cause.HEALTHY)
+                .filter(problem -> !problem.warning()
+                        || problem.full()
+                        || (!asked.isHealthy() && problem.code().cause() == asked.cause()))
                 .findFirst();
         Diagnosis shown = first.filter(problem -> report.hasHosts() || !isSame(problem, asked))
                 .map(problem -> new Diagnosis(

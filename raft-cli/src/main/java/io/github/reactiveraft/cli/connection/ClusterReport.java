@@ -3,16 +3,17 @@ package io.github.reactiveraft.cli.connection;
 import io.github.reactiveraft.api.Diagnosis;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftAdmin;
-import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.Role;
 import io.github.reactiveraft.api.host.HostAdmin;
 import io.github.reactiveraft.api.host.HostStatus;
 import io.github.reactiveraft.api.host.Placement;
 import io.github.reactiveraft.api.host.internal.ClusterProblems;
+import io.github.reactiveraft.api.host.internal.ReportCollection;
 import io.github.reactiveraft.api.session.MemberReport;
 import io.github.reactiveraft.api.session.Problem;
 import io.github.reactiveraft.api.session.ProblemCode;
 import io.github.reactiveraft.api.session.Problems;
+import io.github.reactiveraft.api.session.SharedSchedulers;
 import io.github.reactiveraft.cli.report.TextTable;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -30,7 +31,6 @@ import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /**
@@ -97,24 +97,20 @@ public record ClusterReport(
      *
      * @param role null if it has given no report
      * @param lag the committed entries that it has not applied
+     * @param current whether it has told a recent state
      */
-    public record Replica(String member, @Nullable Role role, long lag, int understoodVersion, boolean holdsUpgrade) {}
+    public record Replica(
+            String member,
+            @Nullable Role role,
+            long lag,
+            int understoodVersion,
+            boolean holdsUpgrade,
+            boolean current) {}
 
-    /** Asks the members. If the first one cannot give a report, because of its release, it tries the others. */
+    /** Asks the members. */
     public static Mono<ClusterReport> ask(
             RaftAdmin admin, Placement placement, @Nullable Diagnosis catalog, @Nullable String clusterId) {
-        Flux<List<MemberReport>> throughOthers = Flux.fromIterable(
-                        placement.hosts().values())
-                .filter(HostStatus::isUp)
-                .flatMap(host -> MemberReport.from(admin, host.id())
-                        .onErrorReturn(ClusterReport::isOlder, List.of(MemberReport.ofOlderRelease(host.id())))
-                        .onErrorComplete(RaftException.class));
-        return MemberReport.from(admin, null)
-                .flux()
-                .onErrorResume(ClusterReport::isOlder, older -> throughOthers)
-                .onErrorComplete(RaftException.class)
-                .flatMapIterable(reports -> reports)
-                .collectMap(MemberReport::node, report -> report, TreeMap::new)
+        return ReportCollection.of(admin, placement, SharedSchedulers.timers())
                 .map(reports -> of(placement, catalog, reports, clusterId));
     }
 
@@ -130,10 +126,6 @@ public record ClusterReport(
                 .toList();
         return new ClusterReport(
                 null, false, List.of(), List.of(), List.of(ListedProblem.of(new Problems.Tree(cause, seeds), false)));
-    }
-
-    private static boolean isOlder(Throwable failure) {
-        return failure instanceof RaftException.Rejected && !(failure instanceof RaftException.Denied);
     }
 
     static ClusterReport of(
@@ -210,12 +202,14 @@ public record ClusterReport(
                                 one.role(),
                                 Math.max(0, commitIndex - one.lastApplied()),
                                 one.understoodVersion(),
-                                one.figures().containsKey("holds-upgrade")))
-                        .orElse(new Replica(host.value(), null, -1, -1, false)))
+                                one.figures().containsKey("holds-upgrade"),
+                                one.isCurrent()))
+                        .orElse(new Replica(host.value(), null, -1, -1, false, false)))
                 .toList();
         SortedMap<String, Long> figures = told.values().stream()
                 .filter(one -> !one.figures().isEmpty())
-                .max(Comparator.comparing((MemberReport.Replica one) -> one.role() == Role.LEADER)
+                .max(Comparator.comparing(MemberReport.Replica::isCurrent)
+                        .thenComparing(one -> one.role() == Role.LEADER)
                         .thenComparingLong(MemberReport.Replica::lastApplied))
                 .map(MemberReport.Replica::figures)
                 .orElse(Collections.emptySortedMap());

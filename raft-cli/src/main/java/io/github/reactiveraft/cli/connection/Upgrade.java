@@ -3,7 +3,6 @@ package io.github.reactiveraft.cli.connection;
 import static io.github.reactiveraft.api.session.LibraryFeature.LATEST_LEVEL;
 import static io.github.reactiveraft.api.session.LibraryFeature.RELEASES;
 
-import io.github.reactiveraft.api.Role;
 import io.github.reactiveraft.api.session.ApplicationSwitch;
 import io.github.reactiveraft.api.session.LibraryFeature;
 import java.util.ArrayList;
@@ -20,7 +19,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far the upgrade of a cluster is. A Boolean is null if a replica that may have switched has not told.
+ * How far the upgrade of a cluster is. A Boolean is null if a group may have switched, and has no replica that can
+ * tell.
  *
  * @param releases the members that run each
  * @param featureLevel the highest whose features any group uses; -1 if no member tells it
@@ -62,10 +62,11 @@ public record Upgrade(
                         member -> Objects.requireNonNullElse(member.release(), SILENT),
                         TreeMap::new,
                         Collectors.mapping(ClusterReport.Member::name, Collectors.toList())));
-        List<String> silent = releases.getOrDefault(SILENT, List.of());
+        // Such members give no report, and have no switch that it would show.
+        List<String> older = releases.getOrDefault("before 0.5", List.of());
         boolean isKnown = report.groups().stream()
-                .allMatch(group -> group.replicas().stream().noneMatch(replica -> silent.contains(replica.member()))
-                        || group.replicas().stream().anyMatch(replica -> replica.role() == Role.LEADER));
+                .allMatch(group -> group.replicas().stream().anyMatch(ClusterReport.Replica::current)
+                        || group.replicas().stream().allMatch(replica -> older.contains(replica.member())));
         int level =
                 report.groups().stream().mapToInt(ClusterReport.Group::level).reduce(-1, Math::max);
         String last = LibraryFeature.lastReleaseBelowLatestLevel();
@@ -140,7 +141,7 @@ public record Upgrade(
         groups.forEach((sentence, names) -> lines.add(sentence + " (" + some(names) + ")"));
         if (canRollBackApplication == null) {
             lines.add("It is not known whether the application can be rolled back: "
-                    + "a member does not answer, or runs a release before 0.6");
+                    + "a group does not serve, or a member runs a release before 0.6");
         }
         canRollBackLibrary.forEach((release, isPossible) -> lines.add(rollbackTo(release, isPossible)));
         return lines;
@@ -156,7 +157,7 @@ public record Upgrade(
     private String rollbackTo(String release, @Nullable Boolean isPossible) {
         if (isPossible == null) {
             return "It is not known whether a rollback to " + release
-                    + " is possible: start the members that do not answer";
+                    + " is possible: a group does not serve, see 'raft diagnose'";
         }
         if (!isPossible) {
             return "A rollback to " + release + " is no longer possible";

@@ -215,7 +215,7 @@ final class SimGateway implements ClientGateway, MemberReport.Source {
     @Override
     public Mono<List<MemberReport>> reports(@Nullable NodeId through) {
         // The member that is asked waits for the others for as long as a call may usually take.
-        return ask("report", SILENCE.multipliedBy(2), gateway -> MemberReport.from(gateway, null))
+        return ask("report", through, SILENCE.multipliedBy(2), gateway -> MemberReport.from(gateway, null))
                 .onErrorMap(RaftException.class, SimGateway::ofQuestion);
     }
 
@@ -291,12 +291,13 @@ final class SimGateway implements ClientGateway, MemberReport.Source {
     }
 
     private <T> Mono<T> ask(String what, Function<ClientGateway, Mono<T>> asking) {
-        return ask(what, SILENCE, asking);
+        return ask(what, null, SILENCE, asking);
     }
 
-    private <T> Mono<T> ask(String what, Duration timeout, Function<ClientGateway, Mono<T>> asking) {
+    private <T> Mono<T> ask(
+            String what, @Nullable NodeId member, Duration timeout, Function<ClientGateway, Mono<T>> asking) {
         return pin.call(Mono.defer(() -> {
-            NodeId chosen = links.choose();
+            NodeId chosen = member != null && links.knows(member) ? member : links.choose();
             ClusterId id = pin.id();
             return ask(
                     chosen,

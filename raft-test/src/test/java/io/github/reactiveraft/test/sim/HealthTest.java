@@ -97,7 +97,9 @@ class HealthTest {
         add(100);
         cluster.boot(2);
 
-        await(() -> cluster.node(2).filter(node -> node.health().reason().contains("is behind")).isPresent());
+        await(() -> cluster.node(2)
+                .filter(node -> node.health().reason().contains("is behind"))
+                .isPresent());
 
         assertThat(node(2).diagnosis().isHealthy()).isFalse();
         assertThat(node(2).diagnosis().sentence()).isEqualTo(node(2).health().reason());

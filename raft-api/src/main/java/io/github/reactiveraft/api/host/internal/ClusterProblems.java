@@ -2,6 +2,7 @@ package io.github.reactiveraft.api.host.internal;
 
 import io.github.reactiveraft.api.Diagnosis;
 import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.Role;
 import io.github.reactiveraft.api.host.GroupStatus;
 import io.github.reactiveraft.api.host.HostAdmin;
 import io.github.reactiveraft.api.host.HostStatus;
@@ -12,7 +13,7 @@ import io.github.reactiveraft.api.session.Problem.Severity;
 import io.github.reactiveraft.api.session.Problem.Subject;
 import io.github.reactiveraft.api.session.ProblemCode;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -31,14 +32,35 @@ public final class ClusterProblems {
     private static final Set<ProblemCode> OF_MOVES =
             Set.of(ProblemCode.NOT_ADDED, ProblemCode.REMOVED, ProblemCode.NOT_STARTED);
 
+    /** A host whose replica of the catalog has one of these does not take part in any group. */
+    private static final Set<ProblemCode> OF_IDENTITY = Set.of(
+            ProblemCode.NOT_ADDED,
+            ProblemCode.REMOVED,
+            ProblemCode.DATA_LOST,
+            ProblemCode.DATA_OUTDATED,
+            ProblemCode.OTHER_CLUSTER,
+            ProblemCode.DIFFERENT_MEMBERS);
+
     private final Placement placement;
     private final Map<NodeId, MemberReport> reports;
     private final boolean hasHosts;
+
+    /** The member and the group of each replica that has given a report. */
+    private final Set<List<?>> running = new HashSet<>();
+
+    /** The groups with a leader that says so itself. The host that was asked for the placement may not hear it. */
+    private final Set<String> led = new HashSet<>();
 
     private ClusterProblems(Placement placement, Map<NodeId, MemberReport> reports, boolean hasHosts) {
         this.placement = placement;
         this.reports = reports;
         this.hasHosts = hasHosts;
+        reports.forEach((member, report) -> report.replicas().forEach(replica -> {
+            running.add(Arrays.asList(member, nameOf(replica.group())));
+            if (replica.role() == Role.LEADER && replica.isCurrent()) {
+                led.add(nameOf(replica.group()));
+            }
+        }));
     }
 
     /**
@@ -49,36 +71,76 @@ public final class ClusterProblems {
     public static List<Problem> of(
             Placement placement, @Nullable Diagnosis catalog, Map<NodeId, MemberReport> reports) {
         ClusterProblems cluster = new ClusterProblems(placement, reports, catalog != null);
-        List<Problem> told = cluster.withConnectionsBlamed(cluster.told());
-        Set<NodeId> named = told.stream()
-                .filter(problem -> problem.code().isObstacle())
-                .map(Problem::member)
-                .collect(Collectors.toSet());
-        List<Problem> placed = cluster.placed(named);
-        Map<String, ProblemCode> ofGroups = new HashMap<>();
-        placed.stream()
-                .filter(problem -> problem.member() == null)
-                .forEach(problem -> ofGroups.put(problem.group(), problem.code()));
-
-        List<Problem> all = new ArrayList<>(placed);
-        told.forEach(problem ->
-                cluster.weighed(problem, ofGroups.get(problem.group())).ifPresent(all::add));
-        if (catalog != null
-                && reports.values().stream()
-                        .allMatch(report -> report.replicas().isEmpty())) {
+        List<Problem> all = cluster.all();
+        if (catalog != null && cluster.running.isEmpty()) {
             all.addAll(Problem.of(
                     new Diagnosis(catalog.cause(), catalog.members(), "The catalog: " + catalog.sentence()),
                     HostAdmin.CATALOG_GROUP,
                     null));
         }
-        placement.hosts().values().stream()
-                .filter(host -> host.isUp() && !cluster.hasReport(host.id()) && !named.contains(host.id()))
-                .forEach(host -> all.add(cluster.noReport(host.id())));
         return all;
     }
 
-    private boolean hasReport(NodeId member) {
-        return reports.containsKey(member) && !reports.get(member).replicas().isEmpty();
+    private List<Problem> all() {
+        List<Problem> told = reports.values().stream()
+                .flatMap(MemberReport::allProblems)
+                .map(this::withListedGroup)
+                .toList();
+        Set<NodeId> named = told.stream()
+                .filter(problem -> problem.code().isObstacle())
+                .map(Problem::member)
+                .collect(Collectors.toSet());
+        List<Problem> placed = placed(named)
+                .filter(problem -> !(problem.code() == ProblemCode.NO_LEADER && led.contains(problem.group())))
+                .toList();
+        Map<String, ProblemCode> ofGroups = new HashMap<>();
+        placed.stream()
+                .filter(problem -> problem.member() == null)
+                .forEach(problem -> ofGroups.put(problem.group(), problem.code()));
+        List<Problem> weighed = BrokenConnections.blamed(
+                told.stream()
+                        // A host that waits for a replica only quotes the problem of that.
+                        .filter(problem -> !(problem.code() == ProblemCode.CATCHING_UP
+                                && problem.group() == null
+                                && named.contains(problem.member())))
+                        .flatMap(problem -> weighed(problem, ofGroups.get(problem.group())).stream())
+                        .toList(),
+                (member, group) -> running.contains(Arrays.asList(member, group)));
+        boolean isConnectionNamed = weighed.stream().anyMatch(problem -> problem.code() == ProblemCode.ONE_WAY);
+
+        List<Problem> all = new ArrayList<>();
+        for (Problem problem : placed) {
+            if (problem.code() != ProblemCode.UNREACHABLE || !hasReport(problem.member())) {
+                all.add(problem);
+            } else if (!isConnectionNamed) {
+                all.add(
+                        problem.as(
+                                ProblemCode.ONE_WAY,
+                                problem.member()
+                                        + " runs, but does not answer the member that was asked: check the network between them"));
+            }
+        }
+        for (HostStatus host : placement.hosts().values()) {
+            if (host.isUp() && !hasReport(host.id()) && !named.contains(host.id())) {
+                all.add(noReport(host.id()));
+            } else if (!host.isUp() && host.isDraining() && named.contains(host.id())) {
+                all.add(Problem.of(
+                        ProblemCode.UNREACHABLE,
+                        null,
+                        host.id(),
+                        "Host " + host.id()
+                                + " does not answer, and is drained: start it, or, if it is gone for good, run 'raft hosts remove "
+                                + host.id() + "' once it has no replicas"));
+            }
+        }
+        all.addAll(weighed);
+        return all;
+    }
+
+    private boolean hasReport(@Nullable NodeId member) {
+        return member != null
+                && reports.containsKey(member)
+                && !reports.get(member).replicas().isEmpty();
     }
 
     private Problem noReport(NodeId member) {
@@ -91,16 +153,18 @@ public final class ClusterProblems {
     }
 
     /** The placement of single nodes has its own name for their group. */
-    private List<Problem> told() {
-        return reports.values().stream()
-                .flatMap(MemberReport::allProblems)
-                .map(problem -> hasHosts
-                        ? problem
-                        : problem.with(new Subject(
-                                placement.groups().firstKey(),
-                                problem.member(),
-                                problem.subject().reporter())))
-                .toList();
+    private String nameOf(String group) {
+        return hasHosts ? group : placement.groups().firstKey();
+    }
+
+    private Problem withListedGroup(Problem problem) {
+        String group = problem.group();
+        boolean isOfHost = group == null
+                || (hasHosts && group.equals(HostAdmin.CATALOG_GROUP) && OF_IDENTITY.contains(problem.code()));
+        return problem.with(new Subject(
+                isOfHost ? null : nameOf(group),
+                problem.member(),
+                problem.subject().reporter()));
     }
 
     /**
@@ -108,22 +172,18 @@ public final class ClusterProblems {
      *
      * @param named the members that the reports find fault with
      */
-    private List<Problem> placed(Set<NodeId> named) {
+    private Stream<Problem> placed(Set<NodeId> named) {
         if (placement instanceof PlacementReport coded && !coded.found().isEmpty()) {
-            return coded.found().stream()
-                    .filter(problem -> !isInOwnReport(problem))
-                    .toList();
+            return coded.found().stream().filter(problem -> !isInOwnReport(problem));
         }
         boolean areAllTold = !hasHosts && placement.hosts().keySet().stream().allMatch(this::isToldOrDown);
         return Stream.concat(
-                        placement.hosts().values().stream()
-                                .filter(host -> hasHosts || !named.contains(host.id()))
-                                .flatMap(host -> withoutCode(host).stream()),
-                        placement.groups().values().stream()
-                                .filter(group ->
-                                        !areAllTold || group.leader().leader().isEmpty())
-                                .flatMap(group -> withoutCode(group).stream()))
-                .toList();
+                placement.hosts().values().stream()
+                        .filter(host -> hasHosts || !named.contains(host.id()))
+                        .flatMap(host -> withoutCode(host).stream()),
+                placement.groups().values().stream()
+                        .filter(group -> !areAllTold || group.leader().leader().isEmpty())
+                        .flatMap(group -> withoutCode(group).stream()));
     }
 
     private boolean isToldOrDown(NodeId member) {
@@ -136,7 +196,7 @@ public final class ClusterProblems {
         return own != null && own.hasCodes() && problem.code() != ProblemCode.UNREACHABLE;
     }
 
-    /** The placement of single nodes, or that from a host of 0.5, has only sentences. */
+    /** For a placement that has only sentences. */
     private static Optional<Problem> withoutCode(HostStatus host) {
         ProblemCode code = host.isUp() ? ProblemCode.OTHER : ProblemCode.UNREACHABLE;
         return host.problem().map(text -> Problem.of(code, null, host.id(), text));
@@ -161,70 +221,29 @@ public final class ClusterProblems {
     private Optional<Problem> weighed(Problem problem, @Nullable ProblemCode ofGroup) {
         ProblemCode code = problem.code();
         GroupStatus group = problem.group() == null ? null : placement.groups().get(problem.group());
+        if (group == null || (!hasHosts && !code.isLackOfLeader())) {
+            return Optional.of(problem);
+        }
         boolean isUnderWay = ofGroup == ProblemCode.CREATING || ofGroup == ProblemCode.DELETING;
-        if ((isUnderWay && (code.isSilence() || OF_MOVES.contains(code) || code.isLackOfLeader()))
-                || (code.isLackOfLeader()
-                        && group != null
-                        && group.leader().leader().isEmpty())) {
+        boolean isMoving = !group.hosts().equals(group.targetHosts())
+                || !group.hosts().contains(problem.subject().reporter());
+        if ((code.isLackOfLeader() && group.leader().leader().isEmpty() && !led.contains(problem.group()))
+                || (isUnderWay && (code.isSilence() || OF_MOVES.contains(code) || code.isLackOfLeader()))
+                || (isMoving && code == ProblemCode.REMOVED)) {
             return Optional.empty();
         }
-        boolean isMoving = group != null
-                && (!group.hosts().equals(group.targetHosts())
-                        || !group.hosts().contains(problem.subject().reporter()));
+        Problem weighed = code == ProblemCode.ELECTION || (isMoving && OF_MOVES.contains(code))
+                ? problem.with(Severity.WARNING)
+                : problem;
+        // Hosts add their replicas by themselves, so the advice for a single node would mislead.
         return Optional.of(
-                (isMoving && OF_MOVES.contains(code)) || (code == ProblemCode.ELECTION && group != null)
-                        ? problem.with(Severity.WARNING)
-                        : problem);
-    }
-
-    /**
-     * Each end of a broken connection blames the other. The subject is the end that more connections fail for, or else
-     * the one that gives no report or is not ready. Then that member's word that others are silent counts against
-     * itself.
-     */
-    private List<Problem> withConnectionsBlamed(List<Problem> told) {
-        Map<NodeId, Set<NodeId>> cutFrom = new HashMap<>();
-        for (Problem problem : told) {
-            if (problem.code() == ProblemCode.ONE_WAY || isSilenceOfLiveMember(problem)) {
-                NodeId reporter = problem.subject().reporter();
-                cutFrom.computeIfAbsent(problem.member(), first -> new HashSet<>())
-                        .add(reporter);
-                cutFrom.computeIfAbsent(reporter, first -> new HashSet<>()).add(problem.member());
-            }
-        }
-        Set<NodeId> unready = told.stream()
-                .filter(Problem::affectsProbes)
-                .map(problem -> problem.subject().reporter())
-                .collect(Collectors.toSet());
-        Comparator<NodeId> blame = Comparator.comparing(
-                        (NodeId end) -> cutFrom.getOrDefault(end, Set.of()).size())
-                .thenComparing(end -> !reports.containsKey(end))
-                .thenComparing(unready::contains)
-                .thenComparing(Comparator.naturalOrder());
-        List<Problem> blamed = told.stream()
-                .map(problem -> problem.code() == ProblemCode.ONE_WAY
-                                && blame.compare(problem.subject().reporter(), problem.member()) > 0
-                        ? aboutReporter(problem)
-                        : problem)
-                .toList();
-        Set<NodeId> cutOff = blamed.stream()
-                .filter(problem -> problem.code() == ProblemCode.ONE_WAY)
-                .map(Problem::member)
-                .collect(Collectors.toSet());
-        return blamed.stream()
-                .map(problem -> isSilenceOfLiveMember(problem)
-                                && cutOff.contains(problem.subject().reporter())
-                        ? aboutReporter(problem)
-                        : problem)
-                .toList();
-    }
-
-    private boolean isSilenceOfLiveMember(Problem problem) {
-        return problem.code().isSilence() && problem.member() != null && reports.containsKey(problem.member());
-    }
-
-    private static Problem aboutReporter(Problem problem) {
-        NodeId reporter = problem.subject().reporter();
-        return problem.with(new Subject(problem.group(), reporter, reporter));
+                switch (code) {
+                    case NOT_ADDED ->
+                        weighed.as(
+                                isMoving ? ProblemCode.CATCHING_UP : ProblemCode.BEHIND,
+                                problem.member() + " has no data of the group yet, and waits for the leader to add it");
+                    case MOVE_REFUSED -> weighed.suspecting(group.targetHosts());
+                    default -> weighed;
+                });
     }
 }

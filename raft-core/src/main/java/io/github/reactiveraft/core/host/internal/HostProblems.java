@@ -8,6 +8,7 @@ import io.github.reactiveraft.api.session.Problems;
 import io.github.reactiveraft.core.host.internal.plan.ClusterView;
 import io.github.reactiveraft.core.host.internal.plan.HostReport;
 import io.github.reactiveraft.core.host.internal.plan.Placements;
+import io.github.reactiveraft.core.host.internal.replica.HostedReplica;
 import io.github.reactiveraft.core.runtime.RunningNode;
 import io.github.reactiveraft.core.runtime.internal.diagnosis.NodeProblems;
 import java.util.ArrayList;
@@ -45,10 +46,7 @@ record HostProblems(
                 && (start.awaited().isPresent()
                         || catalog.status().problem().isPresent()
                         || report.replicas().values().stream().noneMatch(HostReport.Replica::isReady));
-        // An idle replica writes nothing, so it does not show that the disk works.
-        boolean isDiskWorking = replicas.allRouted().stream()
-                .anyMatch(replica -> !replica.idle().isIdle()
-                        && replica.control().diagnosis().isReady());
+        boolean isDiskWorking = replicas.allRouted().stream().anyMatch(HostedReplica::hasWrittenLately);
 
         List<Problem> all = own();
         ofCatalog.all().forEach(problem -> all.add(needsCatalog ? problem : forHost(problem, isDiskWorking)));

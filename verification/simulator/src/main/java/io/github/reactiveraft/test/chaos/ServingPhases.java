@@ -79,7 +79,8 @@ final class ServingPhases<C, Q, R> {
                             cluster.network(),
                             members.stream().map(cluster.machines()::get).toList(),
                             NodeId.of("reader"),
-                            ProblemCheck.ofNodes(reader.admin()),
+                            ProblemCheck.ofNodes(
+                                    reader.admin(), cluster.simulation().scheduler()),
                             Mono.defer(() -> group.probe().apply(group.client())))
                     .run();
         }

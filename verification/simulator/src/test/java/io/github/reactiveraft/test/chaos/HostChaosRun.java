@@ -297,7 +297,7 @@ final class HostChaosRun {
                         cluster.network(),
                         members(),
                         NodeId.of("viewer"),
-                        ProblemCheck.ofHosts(reader),
+                        ProblemCheck.ofHosts(reader, simulation.scheduler()),
                         load.then())
                 .run();
         reader.close().subscribe();

@@ -23,9 +23,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.reactivestreams.Publisher;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -97,7 +99,8 @@ class OneProblemTest {
                 cluster.machines(),
                 NodeId.of("reader"),
                 ProblemCheck.ofNodes(
-                        cluster.client("reader", Duration.ofSeconds(5)).admin()),
+                        cluster.client("reader", Duration.ofSeconds(5)).admin(),
+                        cluster.simulation().scheduler()),
                 Mono.defer(() -> writer.submit(LARGE)));
         cluster.advance(Duration.ofSeconds(5));
 
@@ -114,14 +117,15 @@ class OneProblemTest {
         ProblemCheck check = new ProblemCheck(
                 cluster.simulation(),
                 cluster.network(),
-                cluster.hosts(),
+                cluster.hosts().subList(0, 3),
                 NodeId.of("reader"),
-                ProblemCheck.ofHosts(cluster.client("reader")),
+                ProblemCheck.ofHosts(
+                        cluster.client("reader"), cluster.simulation().scheduler()),
                 Flux.fromIterable(writers)
                         .flatMap(writer -> writer.submit(LARGE))
                         .then());
 
-        cluster.hosts().forEach(victim -> expect(fault, check.run(fault, victim)));
+        cluster.hosts().subList(0, 3).forEach(victim -> expect(fault, check.run(fault, victim)));
     }
 
     private static void expect(OneFault fault, Optional<Tree> found) {
@@ -133,11 +137,8 @@ class OneProblemTest {
         HostCluster hosts = hosts(1);
         hosts.crash("h2");
         hosts.crash("h3");
-        hosts.advance(Duration.ofSeconds(15));
-        List<Tree> found = new ArrayList<>();
 
-        ProblemCheck.ofHosts(hosts.simulator().client("reader")).subscribe(found::addAll);
-        hosts.advance(Duration.ofSeconds(30));
+        List<Tree> found = reportAfterAWhile(hosts);
 
         assertThat(found)
                 .extracting(tree -> String.valueOf(tree.cause().member()))
@@ -149,8 +150,44 @@ class OneProblemTest {
                         .containsExactlyElementsOf(ORDERS.groupNames()));
     }
 
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, 4})
+    void oneBrokenLinkIsOneProblemAndNoOutageWhicheverHostIsAsked(long seed) {
+        HostCluster hosts = hosts(seed);
+        hosts.blockConnections("h1", "h2");
+        hosts.blockConnections("h2", "h1");
+
+        assertThat(Stream.generate(() -> reportAfterAWhile(hosts)).limit(3))
+                .allSatisfy(found -> assertThat(found)
+                        .extracting(tree -> tree.severity() + " " + tree.cause().code())
+                        .containsExactly("ERROR ONE_WAY"));
+    }
+
+    @Test
+    void drainedHostThatIsDownIsToBeRemoved() {
+        HostCluster hosts = hosts(1);
+        hosts.add("h4").block();
+        hosts.crash("h2");
+        hosts.backgroundClient().admin().drainHost(NodeId.of("h2")).subscribe();
+        hosts.advance(Duration.ofSeconds(30));
+
+        assertThat(reportAfterAWhile(hosts))
+                .singleElement()
+                .matches(tree -> tree.cause().sentence().contains("raft hosts remove h2"));
+    }
+
+    private static List<Tree> reportAfterAWhile(HostCluster hosts) {
+        List<Tree> found = new ArrayList<>();
+        hosts.advance(Duration.ofSeconds(15));
+        ProblemCheck.ofHosts(hosts.simulator().client("reader"), hosts.scheduler())
+                .subscribe(found::addAll);
+        hosts.advance(Duration.ofSeconds(30));
+        return found;
+    }
+
     private static HostCluster hosts(long seed) {
-        HostCluster hosts = HostCluster.simulated(Map.of("echo", group -> new Echo()), spec -> spec.seed(seed));
+        HostCluster hosts = HostCluster.simulated(
+                Map.of("echo", group -> new Echo()), spec -> spec.seed(seed).newcomers(1));
         hosts.createGroup(ORDERS).block();
         hosts.awaitBalance().block();
         return hosts;

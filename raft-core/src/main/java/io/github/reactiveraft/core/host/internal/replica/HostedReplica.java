@@ -59,6 +59,7 @@ public final class HostedReplica implements LocalReplica, GroupHost {
     private final AtomicInteger backgroundTicks = new AtomicInteger();
 
     private volatile boolean isApplying;
+    private volatile long appliedAt;
     private long seenApplied;
     private long keptBytes;
     private int watchBytes = Integer.MAX_VALUE;
@@ -80,6 +81,7 @@ public final class HostedReplica implements LocalReplica, GroupHost {
         this.group = entry.id();
         this.kind = entry.spec().kind();
         this.loop = loop;
+        this.appliedAt = loop.nanos() - timing.diskStall().toNanos();
         this.budgets = budgets;
         this.oneWay = oneWay;
         this.levels = levels;
@@ -228,10 +230,17 @@ public final class HostedReplica implements LocalReplica, GroupHost {
         long applied = idle.isIdle() ? seenApplied : node().status().lastApplied();
         isApplying = applied != seenApplied;
         seenApplied = applied;
+        appliedAt = isApplying ? loop.nanos() : appliedAt;
         if (isApplying || keptBytes > watchBytes) {
             keptBytes = control().watches().keptBytes();
         }
         return isApplying;
+    }
+
+    /** Whether it has applied entries, and so stored them, after a stall that is known now began; from any thread. */
+    public boolean hasWrittenLately() {
+        return loop.nanos() - appliedAt
+                < control().context().timing().diskStall().toNanos();
     }
 
     /** Of the changes that watchers may need, as of the last sample. */

@@ -9,6 +9,7 @@ import io.github.reactiveraft.api.session.ProblemCode;
 import io.github.reactiveraft.api.session.Problems;
 import io.github.reactiveraft.api.session.Problems.Tree;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
@@ -22,7 +23,7 @@ import java.util.stream.Stream;
 public final class NodeProblems {
 
     private static final Set<ProblemCode> TASKS =
-            Set.of(ProblemCode.TASK_FAILING, ProblemCode.NO_SPACE, ProblemCode.HEAP_FULL);
+            EnumSet.of(ProblemCode.TASK_FAILING, ProblemCode.NO_SPACE, ProblemCode.HEAP_FULL);
 
     private final NodeFacts facts;
     private final List<Problem> all;

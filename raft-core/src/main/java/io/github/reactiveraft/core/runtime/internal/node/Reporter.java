@@ -11,6 +11,7 @@ import io.github.reactiveraft.api.session.ApplicationSwitch;
 import io.github.reactiveraft.api.session.LibraryFeature;
 import io.github.reactiveraft.api.session.MemberReport;
 import io.github.reactiveraft.api.session.Problem;
+import io.github.reactiveraft.api.session.ProblemCode;
 import io.github.reactiveraft.api.spi.PeerReply;
 import io.github.reactiveraft.core.internal.files.WatchedDirectory;
 import io.github.reactiveraft.core.replicated.Replica;
@@ -28,6 +29,7 @@ import io.github.reactiveraft.core.runtime.internal.peer.compat.OlderPeers;
 import java.io.File;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.RejectedExecutionException;
@@ -161,13 +163,14 @@ public final class Reporter {
                 onDisk(directory -> size(directory, isOfCatalog ? 1 : DEPTH))
                         .take(LOCAL_TIMEOUT, timers)
                         .defaultIfEmpty(-1L),
-                figures.take(LOCAL_TIMEOUT, timers).defaultIfEmpty(new TreeMap<>()),
+                figures.take(LOCAL_TIMEOUT, timers).singleOptional(),
                 this::describe);
     }
 
-    private MemberReport.Replica describe(long diskBytes, SortedMap<String, Long> figures) {
+    private MemberReport.Replica describe(long diskBytes, Optional<SortedMap<String, Long>> told) {
         RaftStatus status = publisher.status();
         NodeProblems problems = diagnosis.problems();
+        SortedMap<String, Long> figures = told.orElseGet(TreeMap::new);
         int inForce = replica.commandVersion();
         int level = LibraryFeature.levelInUse(replica.cluster() != null, inForce, replica::allowedVersion);
         // What even level 0 allows is the application's own version.
@@ -189,7 +192,17 @@ public final class Reporter {
                         .map(FailingTasks.Failing::predicate)
                         .toList(),
                 figures,
-                problems.all());
+                told.isPresent()
+                        ? problems.all()
+                        : Stream.concat(problems.all().stream(), Stream.of(noFigures()))
+                                .toList());
+    }
+
+    private Problem noFigures() {
+        return Problem.of(
+                ProblemCode.NO_REPORT,
+                new Problem.Subject(group.settings().group(), group.self(), group.self()),
+                new Problem.Wording(null, "has a state machine that has not told its figures", "try again"));
     }
 
     private <T> Mono<T> onDisk(Function<File, T> look) {

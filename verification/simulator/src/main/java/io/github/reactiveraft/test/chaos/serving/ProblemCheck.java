@@ -9,8 +9,8 @@ import io.github.reactiveraft.api.host.HostClient;
 import io.github.reactiveraft.api.host.Placement;
 import io.github.reactiveraft.api.host.internal.CatalogCodecs;
 import io.github.reactiveraft.api.host.internal.ClusterProblems;
+import io.github.reactiveraft.api.host.internal.ReportCollection;
 import io.github.reactiveraft.api.host.internal.SingleGroupReport;
-import io.github.reactiveraft.api.session.MemberReport;
 import io.github.reactiveraft.api.session.ProblemCode;
 import io.github.reactiveraft.api.session.Problems;
 import io.github.reactiveraft.api.session.Problems.Tree;
@@ -22,7 +22,6 @@ import io.github.reactiveraft.test.sim.Simulation;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
@@ -30,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Scheduler;
 
 /**
  * Checks the report that operators get: without a fault it has no problem, and with one fault it has one, which names
@@ -73,27 +73,25 @@ public record ProblemCheck(
     }
 
     /** The report of the command line for hosts. */
-    public static Mono<List<Tree>> ofHosts(HostClient client) {
+    public static Mono<List<Tree>> ofHosts(HostClient client, Scheduler timers) {
         RaftAdmin catalog =
                 client.group(HostAdmin.CATALOG_GROUP, new CatalogCodecs()).admin();
         return catalog.diagnose()
-                .flatMap(own -> client.admin().placement().flatMap(placement -> of(catalog, placement, own)));
+                .flatMap(own -> client.admin().placement().flatMap(placement -> of(catalog, placement, own, timers)));
     }
 
     /** The same for single nodes. */
-    public static Mono<List<Tree>> ofNodes(RaftAdmin admin) {
+    public static Mono<List<Tree>> ofNodes(RaftAdmin admin, Scheduler timers) {
         Diagnosis none = new Diagnosis(Diagnosis.Cause.HEALTHY, List.of(), "");
         return admin.memberStatuses()
                 .map(statuses -> SingleGroupReport.ofAnswers("main", statuses)
                         .placement(Optional.empty(), none, Optional.empty()))
-                .flatMap(placement -> of(admin, placement, null));
+                .flatMap(placement -> of(admin, placement, null, timers));
     }
 
-    private static Mono<List<Tree>> of(RaftAdmin admin, Placement placement, @Nullable Diagnosis catalog) {
-        return MemberReport.from(admin, null)
-                .map(MemberReport::encode)
-                .flatMapIterable(MemberReport::decode)
-                .collectMap(MemberReport::node, report -> report, TreeMap::new)
+    private static Mono<List<Tree>> of(
+            RaftAdmin admin, Placement placement, @Nullable Diagnosis catalog, Scheduler timers) {
+        return ReportCollection.of(admin, placement, timers)
                 .map(reports -> Problems.arrange(ClusterProblems.of(placement, catalog, reports)));
     }
 

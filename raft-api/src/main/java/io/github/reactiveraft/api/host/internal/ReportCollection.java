@@ -1,0 +1,68 @@
+package io.github.reactiveraft.api.host.internal;
+
+import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.RaftAdmin;
+import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.host.HostStatus;
+import io.github.reactiveraft.api.host.Placement;
+import io.github.reactiveraft.api.session.MemberReport;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Scheduler;
+
+/** Gets the reports of all members through one of them, and through others if that one does not reach all. */
+public final class ReportCollection {
+
+    /** A member waits three seconds for the others. */
+    private static final Duration SECOND_OPINION_TIMEOUT = Duration.ofSeconds(5);
+
+    /** One of them may be the member that was asked first. */
+    private static final int SECOND_OPINION_COUNT = 2;
+
+    private ReportCollection() {}
+
+    /** Leaves out the members that nobody reaches. */
+    public static Mono<Map<NodeId, MemberReport>> of(RaftAdmin admin, Placement placement, Scheduler timers) {
+        List<HostStatus> up =
+                placement.hosts().values().stream().filter(HostStatus::isUp).toList();
+        Flux<List<MemberReport>> second = Flux.fromIterable(up)
+                .take(SECOND_OPINION_COUNT)
+                .flatMap(host -> through(admin, host))
+                .take(SECOND_OPINION_TIMEOUT, timers);
+        // A host that has lost its data, or whose release has no reports, refuses.
+        Flux<List<MemberReport>> first = MemberReport.from(admin, null)
+                .flux()
+                .onErrorResume(
+                        failure -> isOlder(failure) || failure instanceof RaftException.Unavailable,
+                        refused -> Flux.fromIterable(up).flatMap(host -> through(admin, host)))
+                .onErrorComplete(RaftException.class);
+        // Both may have to wait for a member that is down, so they do that at the same time.
+        Flux<List<MemberReport>> all = up.size() < placement.hosts().size()
+                ? first.mergeWith(second)
+                : first.flatMapIterable(reports -> reports)
+                        .collectList()
+                        .flatMapMany(
+                                some -> Flux.just(some).concatWith(some.size() < up.size() ? second : Flux.empty()));
+        return all.flatMapIterable(reports -> reports)
+                .collect(Collectors.toMap(
+                        MemberReport::node,
+                        report -> report,
+                        (one, other) -> one.replicas().isEmpty() ? other : one,
+                        TreeMap::new));
+    }
+
+    private static Mono<List<MemberReport>> through(RaftAdmin admin, HostStatus host) {
+        return MemberReport.from(admin, host.id())
+                .onErrorReturn(ReportCollection::isOlder, List.of(MemberReport.ofOlderRelease(host.id())))
+                .onErrorComplete(RaftException.class);
+    }
+
+    private static boolean isOlder(Throwable failure) {
+        return failure instanceof RaftException.Rejected && !(failure instanceof RaftException.Denied);
+    }
+}
