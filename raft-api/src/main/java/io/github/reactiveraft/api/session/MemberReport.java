@@ -44,6 +44,9 @@ public record MemberReport(
     /** The highest feature level of this release. */
     public static final int LATEST_LEVEL = LibraryFeature.LATEST_LEVEL;
 
+    /** Stands for the release of a member that gives no report. */
+    public static final String WITHOUT_REPORTS = "before 0.5";
+
     /** A gateway or an admin that can ask for reports. */
     public interface Source {
 
@@ -94,7 +97,7 @@ public record MemberReport(
 
     /** Of a member that answers, but does not know the question. */
     public static MemberReport ofOlderRelease(NodeId node) {
-        return new MemberReport(node, "before 0.5", -1, -1, -1, List.of(), List.of(), false);
+        return new MemberReport(node, WITHOUT_REPORTS, -1, -1, -1, List.of(), List.of(), false);
     }
 
     /** Those of the member and of its replicas. */

@@ -5,6 +5,7 @@ import static io.github.reactiveraft.api.session.LibraryFeature.RELEASES;
 
 import io.github.reactiveraft.api.session.ApplicationSwitch;
 import io.github.reactiveraft.api.session.LibraryFeature;
+import io.github.reactiveraft.api.session.MemberReport;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -38,7 +39,7 @@ public record Upgrade(
         List<Switch> applicationSwitches) {
 
     private static final String SILENT = "unknown";
-    private static final Set<String> WITHOUT_APPLICATION_SWITCHES = Set.of("before 0.5", "0.5");
+    private static final Set<String> WITHOUT_APPLICATION_SWITCHES = Set.of(MemberReport.WITHOUT_REPORTS, "0.5");
     private static final int MAX_NAMED_GROUPS = 5;
 
     /** The latest switch of a group's application, with its command version or the revision of its schema. */
@@ -63,7 +64,7 @@ public record Upgrade(
                         TreeMap::new,
                         Collectors.mapping(ClusterReport.Member::name, Collectors.toList())));
         // Such members give no report, and have no switch that it would show.
-        List<String> older = releases.getOrDefault("before 0.5", List.of());
+        List<String> older = releases.getOrDefault(MemberReport.WITHOUT_REPORTS, List.of());
         boolean isKnown = report.groups().stream()
                 .allMatch(group -> group.replicas().stream().anyMatch(ClusterReport.Replica::current)
                         || group.replicas().stream().allMatch(replica -> older.contains(replica.member())));

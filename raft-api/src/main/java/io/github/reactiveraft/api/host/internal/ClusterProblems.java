@@ -158,13 +158,13 @@ public final class ClusterProblems {
     }
 
     private Problem withListedGroup(Problem problem) {
-        String group = problem.group();
-        boolean isOfHost = group == null
-                || (hasHosts && group.equals(HostAdmin.CATALOG_GROUP) && OF_IDENTITY.contains(problem.code()));
-        return problem.with(new Subject(
-                isOfHost ? null : nameOf(group),
-                problem.member(),
-                problem.subject().reporter()));
+        String group = Optional.ofNullable(problem.group())
+                .filter(name ->
+                        !(hasHosts && name.equals(HostAdmin.CATALOG_GROUP) && OF_IDENTITY.contains(problem.code())))
+                .map(this::nameOf)
+                .orElse(null);
+        return problem.with(
+                new Subject(group, problem.member(), problem.subject().reporter()));
     }
 
     /**
