@@ -5,12 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.reactiveraft.api.ApplyContext;
 import io.github.reactiveraft.api.ForwardingStateMachine;
 import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.host.HostStatus;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import reactor.core.publisher.Flux;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -43,6 +46,16 @@ class ProblemCommandsTest extends HostFixture {
                 .toList();
     }
 
+    private void untilUp(int count) {
+        running.values()
+                .forEach(host -> Flux.interval(Duration.ofMillis(20))
+                        .takeUntil(tick -> host.placement().hosts().values().stream()
+                                        .filter(HostStatus::isUp)
+                                        .count()
+                                == count)
+                        .blockLast(LIMIT));
+    }
+
     private JsonNode diagnoseUntil(Predicate<List<String>> isSettled) {
         return Stream.generate(() -> json(raft("diagnose --json")))
                 .filter(found -> isSettled.test(causes(found.get("problems"))))
@@ -62,6 +75,7 @@ class ProblemCommandsTest extends HostFixture {
                 .onErrorComplete(RaftException.class)
                 .subscribe();
         stop(3);
+        untilUp(2);
 
         JsonNode found = diagnoseUntil(List.of("OUTAGE STOPPED", "ERROR UNREACHABLE")::equals);
 
@@ -82,9 +96,14 @@ class ProblemCommandsTest extends HostFixture {
         raft("groups create bank --kind echo --shards 6").done();
         stop(2);
         stop(3);
+        untilUp(1);
+        until(now -> now.groups().values().stream()
+                .allMatch(group -> group.leader().leader().isEmpty()));
 
         JsonNode found = diagnoseUntil(List.of("OUTAGE UNREACHABLE", "OUTAGE UNREACHABLE")::equals);
 
+        assertThat(found.get("members").valueStream().map(JsonNode::asString)).containsExactly("h2", "h3");
+        assertThat(found.get("sentence").asString()).endsWith("because of it: 6. And 1 more");
         assertThat(found.at("/problems/0/consequences").findValuesAsString("text"))
                 .anyMatch(text -> text.contains("has no leader: start [h2, h3]"));
         assertThat(raft("hosts").out()).contains("Host h2 does not answer", "[UNREACHABLE]", "more of this cause");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.reactiveraft.api.Health;
 import io.github.reactiveraft.api.host.GroupSpec;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import reactor.core.Disposable;
@@ -31,6 +32,24 @@ class HostHealthTest {
 
         expectUnreadyBetween(hosts, hosts::stallDisk, hosts::resumeDisk, "finishes no writes");
         reads.dispose();
+    }
+
+    @Seeds(1)
+    void hostsStayReadyForTheirOtherGroupsIfAllDisksAreFull(RaftClusters clusters) {
+        HostCluster hosts = hosts(clusters);
+        List<String> names = List.of("h1", "h2", "h3");
+        names.forEach(hosts::fullDisk);
+        var busy = hosts.backgroundClient().group("busy", new Sum());
+
+        Flux.range(0, 3_000)
+                .flatMap(number -> busy.submit(1L))
+                .onErrorComplete()
+                .subscribe();
+        hosts.advance(Duration.ofSeconds(30));
+
+        assertThat(names)
+                .map(name -> health(hosts, name))
+                .allMatch(health -> health.isReady() && health.reason().contains("full disk"));
     }
 
     private static HostCluster hosts(RaftClusters clusters) {

@@ -3,6 +3,7 @@ package io.github.reactiveraft.cli.cluster;
 import io.github.reactiveraft.api.Diagnosis;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftClient;
+import io.github.reactiveraft.api.session.Problem;
 import io.github.reactiveraft.api.session.ProblemCode;
 import io.github.reactiveraft.cli.connection.ClusterReport;
 import io.github.reactiveraft.cli.connection.ConnectedCommand;
@@ -57,13 +58,11 @@ public final class DiagnoseCommand extends ConnectedCommand {
         Optional<ListedProblem> first = report.problems().stream()
                 .filter(problem -> !problem.warning()
                         || problem.full()
+                        || problem.code() == ProblemCode.HANDLER_DISABLED
                         || (!asked.isHealthy() && problem.code().cause() == asked.cause()))
                 .findFirst();
         Diagnosis shown = first.filter(problem -> report.hasHosts() || !isSame(problem, asked))
-                .map(problem -> new Diagnosis(
-                        problem.code().cause(),
-                        Stream.ofNullable(problem.member()).map(NodeId::of).toList(),
-                        problem.text()))
+                .map(problem -> diagnosis(problem, report))
                 .orElse(asked);
         ProblemCode code = first.map(ListedProblem::code)
                 .orElse(
@@ -83,6 +82,32 @@ public final class DiagnoseCommand extends ConnectedCommand {
                         .toList())
                 .forEach(this::tell);
         return shown.isHealthy() ? ExitCodes.DONE : ExitCodes.REFUSED;
+    }
+
+    /** Names all members that have the same problem. */
+    private static Diagnosis diagnosis(ListedProblem first, ClusterReport report) {
+        List<NodeId> members = report.problems().stream()
+                .filter(problem -> problem.code() == first.code())
+                .flatMap(problem -> Stream.ofNullable(problem.member()))
+                .distinct()
+                .sorted()
+                .map(NodeId::of)
+                .toList();
+        long downCount = first.consequences().stream()
+                .filter(line -> line.severity() == Problem.Severity.OUTAGE)
+                .count();
+        long otherCount =
+                report.failures().stream().filter(other -> !other.equals(first)).count();
+        return new Diagnosis(
+                first.code().cause() == Diagnosis.Cause.HEALTHY
+                        ? Diagnosis.Cause.UNEXPLAINED
+                        : first.code().cause(),
+                members,
+                first.text()
+                        + (downCount > 0 && first.member() != null
+                                ? ". Groups that do not serve because of it: " + downCount
+                                : "")
+                        + (otherCount > 0 ? ". And " + otherCount + " more" : ""));
     }
 
     private static boolean isSame(ListedProblem problem, Diagnosis asked) {

@@ -235,13 +235,15 @@ public final class ClusterProblems {
         Problem weighed = code == ProblemCode.ELECTION || (isMoving && OF_MOVES.contains(code))
                 ? problem.with(Severity.WARNING)
                 : problem;
-        // Hosts add their replicas by themselves, so the advice for a single node would mislead.
         return Optional.of(
                 switch (code) {
+                    // Hosts add their replicas by themselves, so the advice for a single node would mislead.
                     case NOT_ADDED ->
                         weighed.as(
                                 isMoving ? ProblemCode.CATCHING_UP : ProblemCode.BEHIND,
                                 problem.member() + " has no data of the group yet, and waits for the leader to add it");
+                    // A single node fails its liveness probe for this, but a host does not.
+                    case HANDLER_DISABLED -> weighed.with(Severity.ERROR);
                     case MOVE_REFUSED -> weighed.suspecting(group.targetHosts());
                     default -> weighed;
                 });

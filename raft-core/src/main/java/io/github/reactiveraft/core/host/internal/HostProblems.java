@@ -12,8 +12,10 @@ import io.github.reactiveraft.core.host.internal.replica.HostedReplica;
 import io.github.reactiveraft.core.runtime.RunningNode;
 import io.github.reactiveraft.core.runtime.internal.diagnosis.NodeProblems;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
-import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Collects the problems of a host, and decides which of them count for its probes. A group that is broken must not take
@@ -37,41 +39,47 @@ record HostProblems(
     Health health(ClusterView view) {
         NodeProblems ofCatalog = catalog.control().diagnosis().problems();
         Health alone = ofCatalog.health();
-        if (!alone.isLive()) {
-            return alone;
-        }
         HostReport report = view.reports().getOrDefault(parts.self(), HostReport.NONE);
+        boolean serves = report.replicas().values().stream().anyMatch(HostReport.Replica::isReady);
         // Its groups serve without the catalog's leader, unless this host is cut off or was removed.
         boolean needsCatalog = adoption.awaited().isEmpty()
-                && (start.awaited().isPresent()
-                        || catalog.status().problem().isPresent()
-                        || report.replicas().values().stream().noneMatch(HostReport.Replica::isReady));
-        boolean isDiskWorking = replicas.allRouted().stream().anyMatch(HostedReplica::hasWrittenLately);
-
+                && (!serves
+                        || start.awaited().isPresent()
+                        || catalog.status().problem().isPresent());
+        if (!alone.isLive() || (needsCatalog && !alone.isReady())) {
+            return alone;
+        }
+        Set<ProblemCode> counted = countedDiskProblems(view, serves);
         List<Problem> all = own();
-        ofCatalog.all().forEach(problem -> all.add(needsCatalog ? problem : forHost(problem, isDiskWorking)));
-        replicas.allRouted().stream()
-                .flatMap(replica -> replica.control().diagnosis().problems().all().stream())
-                .forEach(problem -> all.add(forHost(problem, isDiskWorking)));
+        Stream.concat(
+                        Stream.of(ofCatalog),
+                        replicas.allRouted().stream()
+                                .map(replica -> replica.control().diagnosis().problems()))
+                .flatMap(node -> node.all().stream())
+                .map(problem -> counted.contains(problem.code()) ? problem : problem.withProbes(Readiness.READY, true))
+                .forEach(all::add);
         Placements.problems(view).stream()
                 .filter(problem -> !parts.self().equals(problem.member()))
                 .forEach(all::add);
         List<Problem> sorted =
                 Problems.arrange(all).stream().flatMap(Problems.Tree::all).toList();
-        return Problems.health(sorted, decisive -> reason(decisive, ofCatalog, alone));
+        return Problems.health(
+                sorted, decisive -> decisive.map(Problem::sentenceWithGroup).orElse(alone.reason()));
     }
 
-    /** One replica's writes can stall for its own reasons, but a disk is full for all. */
-    private static Problem forHost(Problem problem, boolean isDiskWorking) {
-        boolean counts = problem.code() == ProblemCode.DISK_FULL
-                || (problem.code() == ProblemCode.DISK_STALLED && !isDiskWorking);
-        return counts ? problem : problem.withProbes(Readiness.READY, true);
-    }
-
-    private static String reason(Optional<Problem> decisive, NodeProblems ofCatalog, Health alone) {
-        return decisive.filter(
-                        problem -> !problem.affectsProbes() || !ofCatalog.all().contains(problem))
-                .map(Problem::sentenceWithGroup)
-                .orElse(alone.reason());
+    /**
+     * One replica's writes can stall for its own reasons, but a disk is full for all. If that is so on every host, no
+     * quorum is left to protect, and the clients still need a host for the groups that serve.
+     */
+    private Set<ProblemCode> countedDiskProblems(ClusterView view, boolean serves) {
+        boolean canAnotherWrite = view.reports().entrySet().stream()
+                .anyMatch(host ->
+                        !host.getKey().equals(parts.self()) && host.getValue().canWrite());
+        if (serves && !canAnotherWrite) {
+            return EnumSet.noneOf(ProblemCode.class);
+        }
+        return replicas.allRouted().stream().anyMatch(HostedReplica::hasWrittenLately)
+                ? EnumSet.of(ProblemCode.DISK_FULL)
+                : EnumSet.of(ProblemCode.DISK_FULL, ProblemCode.DISK_STALLED);
     }
 }

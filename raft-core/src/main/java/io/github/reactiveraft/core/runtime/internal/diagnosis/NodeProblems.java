@@ -25,6 +25,9 @@ public final class NodeProblems {
     private static final Set<ProblemCode> TASKS =
             EnumSet.of(ProblemCode.TASK_FAILING, ProblemCode.NO_SPACE, ProblemCode.HEAP_FULL);
 
+    /** Restarts repair these, and a rolling restart waits for healthy diagnoses. So only the sentence has them. */
+    private static final Set<ProblemCode> MENTIONED = EnumSet.of(ProblemCode.QUOTA_FULL, ProblemCode.HANDLER_DISABLED);
+
     private final NodeFacts facts;
     private final List<Problem> all;
 
@@ -42,9 +45,9 @@ public final class NodeProblems {
         return diagnosis(first(any -> true));
     }
 
-    /** A reader of 0.5 finds out about the tasks and the quota by itself, and fails for anything in a diagnosis. */
+    /** For a report, which lists the tasks beside it. */
     public Diagnosis diagnosisWithoutTasks() {
-        return named(first(code -> !TASKS.contains(code) && code != ProblemCode.QUOTA_FULL));
+        return named(first(code -> !TASKS.contains(code)));
     }
 
     public Health health() {
@@ -62,7 +65,9 @@ public final class NodeProblems {
 
     private Optional<Tree> first(Predicate<ProblemCode> isWanted) {
         return Problems.arrange(all.stream()
-                        .filter(problem -> problem.code().cause() != Cause.HEALTHY && isWanted.test(problem.code()))
+                        .filter(problem -> problem.code().cause() != Cause.HEALTHY
+                                && !MENTIONED.contains(problem.code())
+                                && isWanted.test(problem.code()))
                         .toList())
                 .stream()
                 .findFirst();
@@ -80,7 +85,12 @@ public final class NodeProblems {
 
     private Diagnosis named(Optional<Tree> first) {
         if (first.isEmpty()) {
-            return new Diagnosis(Cause.HEALTHY, List.of(), facts.situation() + ", and nothing is wrong");
+            String rest = all.stream()
+                    .filter(problem -> MENTIONED.contains(problem.code()))
+                    .map(problem -> ". " + problem.sentence())
+                    .findFirst()
+                    .orElse(", and nothing is wrong");
+            return new Diagnosis(Cause.HEALTHY, List.of(), facts.situation() + rest);
         }
         Problem cause = first.get().cause();
         ProblemCode code = cause.code();
