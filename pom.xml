@@ -623,6 +623,7 @@
                             <!-- It measures methods with the compiler's parser, which is not a Java SE API. -->
                             <excludes>
                                 <exclude>**/arch/TidyTest*.class</exclude>
+                                <exclude>**/arch/MessageWordsTest*.class</exclude>
                             </excludes>
                             <signaturesFiles>
                                 <signaturesFile>${maven.multiModuleProjectDirectory}/config/forbidden/sleep.txt</signaturesFile>

@@ -6,6 +6,9 @@ import io.github.reactiveraft.api.ApplyContext;
 import io.github.reactiveraft.api.ForwardingStateMachine;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.host.HostStatus;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
@@ -109,11 +112,23 @@ class ProblemCommandsTest extends HostFixture {
         assertThat(raft("hosts").out()).contains("Host h2 does not answer", "[UNREACHABLE]", "more of this cause");
     }
 
+    /** The system of a paused process accepts connections too. */
+    @Test
+    @Timeout(25)
+    void seedThatAcceptsButNeverAnswersIsListedSoon() throws IOException {
+        initialCount = 1;
+
+        try (ServerSocket silent = new ServerSocket(ports.get(0), 50, InetAddress.getByName("127.0.0.1"))) {
+            assertThat(raft("status --timeout 1s").failed(3))
+                    .contains("[NO_ANSWER]", silent.getLocalPort() + ": no answer in time");
+        }
+    }
+
     @Test
     void eachSeedIsListedIfNoneAnswers() {
         initialCount = 3;
 
-        assertThat(List.of("diagnose", "status", "hosts", "groups")).allSatisfy(command -> {
+        assertThat(List.of("diagnose", "status", "hosts", "groups", "versions")).allSatisfy(command -> {
             Run run = raft(command + " --json --timeout 300ms");
             assertThat(run.failed(3)).contains("No seed answers", "[NO_ANSWER]", address(1), address(2), address(3));
             assertThat(json(run).get("error").asString()).isEqualTo("Unavailable");

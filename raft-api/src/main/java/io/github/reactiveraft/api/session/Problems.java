@@ -118,7 +118,10 @@ public final class Problems {
             addAsCause(problem);
         } else if (!code.isSilence()) {
             Set<Problem> listedUnder = new HashSet<>();
+            boolean hasRealCause =
+                    causes.stream().anyMatch(cause -> cause.problem().severity() != Severity.WARNING);
             causes.stream()
+                    .filter(cause -> !hasRealCause || cause.problem().severity() != Severity.WARNING)
                     .map(Obstacle::tree)
                     .filter(tree -> listedUnder.add(tree.cause()))
                     .forEach(tree -> tree.consequences().add(problem));
@@ -131,6 +134,7 @@ public final class Problems {
                 .filter(known -> problem.code().depth != Depth.ALONE
                         && (CAUSES_FIRST.compare(known.problem(), problem) < 0
                                 || (known.problem().group() == null
+                                        && known.problem().code().isSilence()
                                         && problem.code().isSilence())))
                 .min(Comparator.comparing(Obstacle::problem, CAUSES_FIRST));
     }

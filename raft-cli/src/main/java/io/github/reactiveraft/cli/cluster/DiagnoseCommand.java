@@ -47,7 +47,7 @@ public final class DiagnoseCommand extends ConnectedCommand {
     }
 
     private int ofMain(RaftClient<?, ?, ?> client, Optional<ClusterReport> ofHosts) {
-        Diagnosis own = await(client.admin().diagnose());
+        Diagnosis own = await(unlessSilent(client.admin().diagnose()));
         ClusterReport report =
                 ofHosts.orElseGet(() -> reportOf(client, await(client.admin().memberStatuses())));
         return show(report, own, clusterIdOf(client));
@@ -55,11 +55,17 @@ public final class DiagnoseCommand extends ConnectedCommand {
 
     /** @param asked of the member that was asked, which names all members with the same problem in one sentence */
     private int show(ClusterReport report, Diagnosis asked, @Nullable String id) {
+        // A node that is no member gives no report, but knows best what is wrong with it.
+        boolean isAskedOnly =
+                !asked.isHealthy() && report.members().stream().allMatch(member -> member.release() == null);
         Optional<ListedProblem> first = report.problems().stream()
+                .filter(problem -> report.hasHosts() || !isAskedOnly)
                 .filter(problem -> !problem.warning()
                         || problem.full()
                         || problem.code() == ProblemCode.HANDLER_DISABLED
-                        || (!asked.isHealthy() && problem.code().cause() == asked.cause()))
+                        || (!asked.isHealthy()
+                                && asked.cause() != Diagnosis.Cause.STALLED_LATELY
+                                && problem.code().cause() == asked.cause()))
                 .findFirst();
         Diagnosis shown = first.filter(problem -> report.hasHosts() || !isSame(problem, asked))
                 .map(problem -> diagnosis(problem, report))
@@ -73,15 +79,17 @@ public final class DiagnoseCommand extends ConnectedCommand {
         print(
                 new Finding(shown.cause(), members, shown.sentence(), id, code, report.problems()),
                 withClusterId(PrintableText.of(shown.sentence()), id));
-        first.ifPresent(problem -> {
-            tell("See " + problem.code() + " in docs/operate/troubleshooting.md");
-            problem.consequenceLines().forEach(this::tell);
-        });
+        if (code != null) {
+            tell("See " + code + " in docs/operate/troubleshooting.md");
+        }
+        first.ifPresent(problem -> problem.consequenceLines().forEach(this::tell));
         ListedProblem.lines(report.problems().stream()
                         .filter(problem -> !first.equals(Optional.of(problem)))
                         .toList())
                 .forEach(this::tell);
-        return shown.isHealthy() ? ExitCodes.DONE : ExitCodes.REFUSED;
+        boolean isOver = shown.cause() == Diagnosis.Cause.STALLED_LATELY
+                && report.failures().isEmpty();
+        return shown.isHealthy() || isOver ? ExitCodes.DONE : ExitCodes.REFUSED;
     }
 
     /** Names all members that have the same problem. */

@@ -74,7 +74,7 @@ public final class StatusCommand extends ConnectedCommand {
     }
 
     private int show(RaftClient<?, ?, ?> client, Optional<ClusterReport> ofHosts) {
-        List<MemberStatus> members = await(client.admin().memberStatuses());
+        List<MemberStatus> members = await(unlessSilent(client.admin().memberStatuses()));
         ClusterReport report = ofHosts.orElseGet(() -> reportOf(client, members));
         List<Row> rows = members.stream().map(member -> Row.of(member, report)).toList();
         TextTable table = new TextTable("NODE", "ADDRESS", "ROLE", "TERM", "LAST", "COMMITTED", "APPLIED", "PROBLEM");

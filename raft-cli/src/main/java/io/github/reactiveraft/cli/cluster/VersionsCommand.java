@@ -34,6 +34,10 @@ public final class VersionsCommand extends ConnectedCommand {
 
     @Override
     protected int run() {
+        return orSeedErrors(this::ask);
+    }
+
+    private int ask() {
         // Whether a rollback is possible depends on all groups, whichever one is named.
         return onHosts(
                         hosts -> {

@@ -19,7 +19,6 @@ import io.github.reactiveraft.cli.report.ExitCodes;
 import io.github.reactiveraft.cli.report.ReportingCommand;
 import io.github.reactiveraft.cli.terminal.Terminal;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -33,14 +32,10 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
-import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** Connects to one group or to a whole cluster, of single nodes or of hosts, and closes the connection in the end. */
 public abstract class ConnectedCommand extends ReportingCommand {
-
-    /** Each seed has had the command's whole timeout already. */
-    private static final Duration SEED_TIMEOUT = Duration.ofSeconds(3);
 
     protected static final Codecs<byte[], byte[], byte[]> ANY_BYTES =
             new AnyBytes(Codec.bytes(), Codec.bytes(), Codec.bytes());
@@ -184,7 +179,7 @@ public abstract class ConnectedCommand extends ReportingCommand {
             return work.getAsInt();
         } catch (RaftException.Unavailable failure) {
             List<ListedProblem> problems =
-                    askSeeds().blockOptional().orElseThrow(() -> failure).problems();
+                    askSeeds(failure).blockOptional().orElseThrow(() -> failure).problems();
             if (isJsonWanted()) {
                 print(
                         new NoAnswer(
@@ -198,27 +193,19 @@ public abstract class ConnectedCommand extends ReportingCommand {
         }
     }
 
-    /** Asks each seed alone. Empty if one of them answers, even with a refusal. */
-    protected final Mono<ClusterReport> askSeeds() {
+    /** See {@link SeedCheck#after}. */
+    protected final Mono<ClusterReport> askSeeds(RaftException.Unavailable failure) {
+        return seedCheck().after(failure);
+    }
+
+    /** For a first question to the cluster; see {@link SeedCheck#guard}. */
+    protected final <T> Mono<T> unlessSilent(Mono<T> question) {
+        return seedCheck().guard(question);
+    }
+
+    private SeedCheck seedCheck() {
         Terminal terminal = program(Terminal.class);
-        List<String> seeds = connection.seeds(terminal);
-        return Flux.fromIterable(seeds)
-                .flatMapSequential(seed -> Mono.usingWhen(
-                                connection
-                                        .ofHosts(terminal, this::warnOnce)
-                                        .seeds(seed)
-                                        .timeout(Collections.min(List.of(timeout(), SEED_TIMEOUT)))
-                                        .connect(),
-                                client -> client.admin().diagnose(),
-                                RaftClient::close)
-                        .then(Mono.<String>empty())
-                        .onErrorResume(
-                                RaftException.Unavailable.class,
-                                failure -> Mono.just("Seed " + seed + ": " + failure.getMessage()))
-                        .onErrorComplete(RaftException.class))
-                .collectList()
-                .filter(errors -> errors.size() == seeds.size())
-                .map(ClusterReport::withoutAnswer);
+        return new SeedCheck(connection.ofHosts(terminal, this::warnOnce), connection.seeds(terminal), timeout());
     }
 
     /** The report of one group, from the statuses of its members. */
@@ -289,8 +276,7 @@ public abstract class ConnectedCommand extends ReportingCommand {
         HostClient client = opened(connectToHosts());
         try {
             RaftClient<?, ?, ?> catalog = client.group(HostAdmin.CATALOG_GROUP, ANY_BYTES);
-            return catalog.admin()
-                    .diagnose()
+            return unlessSilent(catalog.admin().diagnose())
                     .zipWhen(answered -> client.admin().placement())
                     .onErrorComplete(failure -> failure instanceof RaftException known && isExpected.test(known))
                     .blockOptional()

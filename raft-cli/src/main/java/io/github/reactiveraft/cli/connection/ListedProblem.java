@@ -87,7 +87,11 @@ public record ListedProblem(
         int shown = code == ProblemCode.NO_ANSWER ? consequences.size() : SHOWN_CONSEQUENCES;
         Stream<String> first = consequences.stream().limit(shown).map(line -> "  " + line.text());
         int left = consequences.size() - shown;
-        return Stream.concat(first, left > 0 ? Stream.of("  And " + left + " more of this cause") : Stream.empty())
+        return Stream.concat(
+                        first,
+                        left > 0
+                                ? Stream.of("  And " + left + " more of this cause: see 'raft ui', or add --json")
+                                : Stream.empty())
                 .toList();
     }
 }

@@ -140,7 +140,9 @@ public record Upgrade(
         applicationSwitches.forEach(one -> groups.computeIfAbsent(one.sentence(), first -> new ArrayList<>())
                 .add(one.group()));
         groups.forEach((sentence, names) -> lines.add(sentence + " (" + some(names) + ")"));
-        if (canRollBackApplication == null) {
+        if (Boolean.TRUE.equals(canRollBackApplication) && groups.isEmpty()) {
+            lines.add("The application has made no switch that forbids its rollback");
+        } else if (canRollBackApplication == null) {
             lines.add("It is not known whether the application can be rolled back: "
                     + "a group does not serve, or a member runs a release before 0.6");
         }

@@ -111,10 +111,11 @@ public final class UiCommand extends ConnectedCommand {
     private Mono<PageFile> reports() {
         return Mono.fromSupplier(present::get)
                 .switchIfEmpty(Mono.error(() -> new RaftException.Unavailable("The cluster has not answered yet.")))
-                .flatMap(Hosts::refreshed)
+                .flatMap(hosts -> unlessSilent(hosts.refreshed()))
                 .flatMap(Hosts::report)
                 .onErrorResume(
-                        RaftException.Unavailable.class, silent -> askSeeds().switchIfEmpty(Mono.error(silent)))
+                        RaftException.Unavailable.class,
+                        silent -> askSeeds(silent).switchIfEmpty(Mono.error(silent)))
                 .<Object>map(report -> new Shown(
                         clusterName(),
                         System.currentTimeMillis(),

@@ -193,6 +193,19 @@ class MembersInTroubleTest {
     }
 
     @Test
+    void entryThatWaitedForAPausedMemberShowsNoWrongClock() {
+        add(1);
+        cluster.process(follower).pause();
+        cluster.node(leader).submit(1L).subscribe();
+        cluster.advance(Duration.ofSeconds(90));
+
+        cluster.process(follower).resume();
+        cluster.advance(Duration.ofSeconds(20));
+
+        cluster.assertNamed(follower, Cause.HEALTHY);
+    }
+
+    @Test
     void otherTiming() {
         cluster.kill(follower);
         cluster.start(

@@ -84,6 +84,8 @@ public final class ClusterProblems {
     private List<Problem> all() {
         List<Problem> told = reports.values().stream()
                 .flatMap(MemberReport::allProblems)
+                // The figures say more about that.
+                .filter(problem -> problem.code() != ProblemCode.QUOTA_FULL)
                 .map(this::withListedGroup)
                 .toList();
         Set<NodeId> named = told.stream()
@@ -161,6 +163,7 @@ public final class ClusterProblems {
         String group = Optional.ofNullable(problem.group())
                 .filter(name ->
                         !(hasHosts && name.equals(HostAdmin.CATALOG_GROUP) && OF_IDENTITY.contains(problem.code())))
+                .filter(name -> !(hasHosts && problem.code() == ProblemCode.STALLED_LATELY))
                 .map(this::nameOf)
                 .orElse(null);
         return problem.with(

@@ -30,25 +30,19 @@ public final class ReportCollection {
     public static Mono<Map<NodeId, MemberReport>> of(RaftAdmin admin, Placement placement, Scheduler timers) {
         List<HostStatus> up =
                 placement.hosts().values().stream().filter(HostStatus::isUp).toList();
-        Flux<List<MemberReport>> second = Flux.fromIterable(up)
-                .take(SECOND_OPINION_COUNT)
-                .flatMap(host -> through(admin, host))
-                .take(SECOND_OPINION_TIMEOUT, timers);
-        // A host that has lost its data, or whose release has no reports, refuses.
-        Flux<List<MemberReport>> first = MemberReport.from(admin, null)
-                .flux()
+        Flux<MemberReport> second =
+                through(admin, up.stream().limit(SECOND_OPINION_COUNT).toList(), timers);
+        boolean isAnyDown = up.size() < placement.hosts().size();
+        Flux<MemberReport> first = MemberReport.from(admin, null)
+                .flatMapMany(some -> Flux.fromIterable(some)
+                        .concatWith(!isAnyDown && some.size() < up.size() ? second : Flux.empty()))
+                // A host that has lost its data, or whose release has no reports, refuses.
                 .onErrorResume(
                         failure -> isOlder(failure) || failure instanceof RaftException.Unavailable,
-                        refused -> Flux.fromIterable(up).flatMap(host -> through(admin, host)))
+                        refused -> through(admin, up, timers))
                 .onErrorComplete(RaftException.class);
         // Both may have to wait for a member that is down, so they do that at the same time.
-        Flux<List<MemberReport>> all = up.size() < placement.hosts().size()
-                ? first.mergeWith(second)
-                : first.flatMapIterable(reports -> reports)
-                        .collectList()
-                        .flatMapMany(
-                                some -> Flux.just(some).concatWith(some.size() < up.size() ? second : Flux.empty()));
-        return all.flatMapIterable(reports -> reports)
+        return first.mergeWith(isAnyDown ? second : Flux.empty())
                 .collect(Collectors.toMap(
                         MemberReport::node,
                         report -> report,
@@ -56,10 +50,13 @@ public final class ReportCollection {
                         TreeMap::new));
     }
 
-    private static Mono<List<MemberReport>> through(RaftAdmin admin, HostStatus host) {
-        return MemberReport.from(admin, host.id())
-                .onErrorReturn(ReportCollection::isOlder, List.of(MemberReport.ofOlderRelease(host.id())))
-                .onErrorComplete(RaftException.class);
+    private static Flux<MemberReport> through(RaftAdmin admin, List<HostStatus> hosts, Scheduler timers) {
+        return Flux.fromIterable(hosts)
+                .flatMap(host -> MemberReport.from(admin, host.id())
+                        .onErrorReturn(ReportCollection::isOlder, List.of(MemberReport.ofOlderRelease(host.id())))
+                        .onErrorComplete(RaftException.class))
+                .take(SECOND_OPINION_TIMEOUT, timers)
+                .flatMapIterable(reports -> reports);
     }
 
     private static boolean isOlder(Throwable failure) {

@@ -369,7 +369,8 @@ final class Replicas {
                 found.add(parts.problem(
                         slot.hasStopped ? ProblemCode.STOPPED : ProblemCode.START_FAILED,
                         slot.id.name(),
-                        Placements.ofReplica(catalog.group(slot.id), parts.self(), slot.problem)));
+                        Placements.ofReplica(catalog.group(slot.id), parts.self(), slot.problem)
+                                + ". This is about one replica, not the whole host: see docs/operate/hosts.md"));
             }
         }
         return found;

@@ -89,7 +89,7 @@ class OneProblemTest {
         SimCluster<String, String, String> cluster = SimCluster.of(
                 Echo::new,
                 spec -> spec.nodes(3)
-                        .seed(fault.ordinal())
+                        .seed(fault.name().length())
                         .disks(StorageSettings.defaults().withSegmentBytes(1 << 16)));
         cluster.startAll();
         RaftClient<String, String, String> writer = cluster.client("writer", Duration.ofSeconds(5));
@@ -110,7 +110,7 @@ class OneProblemTest {
     @ParameterizedTest
     @EnumSource
     void oneFaultOfAHostIsOneProblem(OneFault fault) {
-        SimHosts cluster = hosts(fault.ordinal()).simulator();
+        SimHosts cluster = hosts(fault.name().length()).simulator();
         List<RaftClient<String, String, String>> writers = ORDERS.groupNames().stream()
                 .map(name -> cluster.client("writer" + name.charAt(7)).group(name, new Echo()))
                 .toList();

@@ -25,7 +25,7 @@ final class PeerProblems {
     private static final String CORRECT_ADDRESS = "correct the address of %s";
     private static final String SEE_TO_DISK = "free some space on the machine of %s, or check the device";
     private static final String IF_MAJORITY_IS_LOST =
-            "if a majority has lost its data, recover by force (raft log unsafe-recover) or restore a backup";
+            "if a majority has lost its data, recover by force (raft log unsafe-recover, or unsafe-recover-host) or restore a backup";
 
     /** Whoever refuses for one of these reasons is not meant, so its data is of no interest. */
     private static final Set<Reason> MISDIRECTED =

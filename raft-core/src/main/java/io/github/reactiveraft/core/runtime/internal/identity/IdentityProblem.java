@@ -275,7 +275,7 @@ record IdentityProblem(Diagnosis diagnosis, boolean isLasting) {
                         + ", knows it with another one): start it with the directory that it had before, or under another name if "
                         + view.self() + " runs elsewhere; if that directory is lost, "
                         + remedy
-                        + "; if a majority has lost its data, recover by force (raft log unsafe-recover) on a member that has its own, or restore a backup");
+                        + "; if a majority has lost its data, recover by force (raft log unsafe-recover, or unsafe-recover-host) on a member that has its own, or restore a backup");
     }
 
     private static IdentityProblem problem(RaftView view, Cause cause, boolean isLasting, String predicate) {

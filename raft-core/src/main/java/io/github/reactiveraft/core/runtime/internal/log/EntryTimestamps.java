@@ -123,7 +123,10 @@ public final class EntryTimestamps implements StepObserver {
                 && received.request().commitIndex() < last) {
             // Not committed yet: so the entry is new, and its timestamp is the present time.
             logClock.followLeader(timestamp, group.time().logNanos());
-            compare(timestamp, group.time().wallMillis());
+            // Not the timestamp itself, which is old if the entry has waited for a paused process.
+            compare(
+                    logClock.reading(group.time().logNanos()).millis(),
+                    group.time().wallMillis());
         } else {
             logClock.advanceTo(timestamp, group.time().logNanos());
         }

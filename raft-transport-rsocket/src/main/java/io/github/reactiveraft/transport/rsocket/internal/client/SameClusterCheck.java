@@ -8,6 +8,7 @@ import io.github.reactiveraft.transport.rsocket.internal.wire.ClientRequest;
 import io.rsocket.Payload;
 import io.rsocket.RSocket;
 import java.net.ProtocolException;
+import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -43,7 +44,7 @@ record SameClusterCheck(ClientGateway catalog, String prefix) {
                 .flatMap(report -> requireSame(own.get().id(), report.clusterId()))
                 .timeout(
                         ANSWER_TIMEOUT,
-                        Mono.error(() -> new ProtocolException("it has not told its cluster id in time")),
+                        Mono.error(() -> new SocketTimeoutException("it has not told its cluster id in time")),
                         timers)
                 .doOnSuccess(none -> hasPassed.set(true))
                 // Only after a cancellation has reached the request, or its failure would be logged as dropped.

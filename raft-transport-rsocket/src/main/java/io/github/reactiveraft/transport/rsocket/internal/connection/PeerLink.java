@@ -9,6 +9,7 @@ import io.rsocket.RSocket;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.net.ProtocolException;
+import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -34,6 +35,9 @@ public final class PeerLink {
     private static final Pattern SYSTEM_CALL = Pattern.compile("^\\w+\\(\\.\\.\\) failed[^:]*: ");
 
     private static final Logger LOG = LoggerFactory.getLogger(PeerLink.class);
+
+    /** Another program closes a connection at once. One that is silent for so long has reached a paused process. */
+    private static final Duration LONG_SILENCE = Duration.ofSeconds(20);
 
     private final String name;
     private final Mono<RSocket> connect;
@@ -81,11 +85,14 @@ public final class PeerLink {
     public final class Open implements State {
         private final RSocket socket;
         private final int failures;
+        private final Disposable aging;
         private volatile boolean hasAnswered;
+        private volatile boolean isOld;
 
         private Open(RSocket socket, int failures) {
             this.socket = socket;
             this.failures = failures;
+            this.aging = schedule(LONG_SILENCE, () -> isOld = true);
         }
 
         public RSocket socket() {
@@ -187,18 +194,19 @@ public final class PeerLink {
     }
 
     private void lost(Open open, @Nullable Throwable error) {
+        open.aging.dispose();
         if (open.hasAnswered) {
             LOG.debug("Connection lost: peer={}", name);
             state.compareAndSet(open, new Idle(0));
         } else {
             int failures = open.failures + 1;
             Throwable denied = DeniedConnection.in(error);
-            Throwable cause = denied == null
-                    ? new ProtocolException(
+            Throwable unanswered = open.isOld
+                    ? new SocketTimeoutException("it accepts connections, but does not answer")
+                    : new ProtocolException(
                             "closed before anything was answered: unless the node is overloaded, check that this is its Raft"
-                                    + " port, and whether it needs TLS")
-                    : denied;
-            backOff(open, failures, cause, pause(failures));
+                                    + " port, and whether it needs TLS");
+            backOff(open, failures, denied == null ? unanswered : denied, pause(failures));
         }
     }
 

@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import reactor.core.publisher.Mono;
+import reactor.core.publisher.Sinks;
 
 class PeerLinkTest {
 
@@ -79,6 +82,25 @@ class PeerLinkTest {
             advance(LONGEST);
             assertThat(failures).hasSize(i);
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"100, java.net.ProtocolException", "30000, java.net.SocketTimeoutException"})
+    void connectionWithoutAnAnswerIsOfAnotherProgramOnlyIfItEndsSoon(int millis, Class<? extends Throwable> cause) {
+        Sinks.Empty<Void> closed = Sinks.empty();
+        result = Mono.just(new RSocket() {
+            @Override
+            public Mono<Void> onClose() {
+                return closed.asMono();
+            }
+        });
+        call();
+        advance(millis);
+
+        closed.tryEmitEmpty().orThrow();
+        call();
+
+        assertThat(failures.get(0)).hasCauseInstanceOf(cause);
     }
 
     @Test
