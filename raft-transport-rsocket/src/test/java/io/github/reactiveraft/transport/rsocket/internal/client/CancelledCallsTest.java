@@ -11,7 +11,9 @@ import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.transport.rsocket.Peers;
 import io.github.reactiveraft.transport.rsocket.ScriptedGateway;
 import io.github.reactiveraft.transport.rsocket.TextClients;
+import io.github.reactiveraft.transport.rsocket.internal.wire.ClientErrors;
 import io.rsocket.Payload;
+import io.rsocket.util.DefaultPayload;
 import io.rsocket.util.EmptyPayload;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
@@ -62,7 +64,7 @@ class CancelledCallsTest {
 
         @Override
         public void onNext(Object value) {
-            if (value instanceof Payload payload && payload != EmptyPayload.INSTANCE) {
+            if (value instanceof Payload payload && payload != EmptyPayload.INSTANCE && !isOfSetup(payload)) {
                 passingPayloads.add(operator);
             }
             next.onNext(value);
@@ -77,6 +79,11 @@ class CancelledCallsTest {
         public void onComplete() {
             next.onComplete();
         }
+    }
+
+    /** That one is a constant on the heap, and needs no release. */
+    private static boolean isOfSetup(Payload payload) {
+        return payload instanceof DefaultPayload && payload.getDataUtf8().equals(ClientErrors.WITH_REASONS);
     }
 
     @BeforeEach

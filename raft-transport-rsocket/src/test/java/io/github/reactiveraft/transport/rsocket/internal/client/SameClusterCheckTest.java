@@ -11,6 +11,7 @@ import io.rsocket.Payload;
 import io.rsocket.RSocket;
 import io.rsocket.util.ByteBufPayload;
 import java.net.ProtocolException;
+import java.net.SocketTimeoutException;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import reactor.core.publisher.Flux;
@@ -133,7 +134,7 @@ class SameClusterCheckTest {
 
         StepVerifier.create(admit())
                 .then(() -> timers.advanceTimeBy(Duration.ofSeconds(5)))
-                .expectError(ProtocolException.class)
+                .expectError(SocketTimeoutException.class)
                 .verify(LIMIT);
 
         assertThat(connection.isDisposed()).isTrue();
