@@ -83,6 +83,9 @@ final class LeaderRules {
     private void acknowledge(AppendAnswered event, Appended appended) {
         long verified = Math.min(event.verifiedIndex(), state.log().lastIndex());
         state.commitment().acknowledge(event.from().node(), Math.min(appended.matchIndex(), verified));
+        if (state.commitment().matchIndex(event.from().node()) == state.log().lastIndex()) {
+            state.transfer().onComplete(event.from().node());
+        }
         countCopies();
     }
 

@@ -9,8 +9,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class LeadershipTransfer {
 
+    /** So many answers to heartbeats are enough time for a sound disk. */
+    private static final int MAX_WAITED_ANSWERS = 3;
+
     private @Nullable NodeId successor;
     private boolean isAsked;
+
+    /** The answers in which the successor has had the whole log. */
+    private int waitedAnswerCount;
 
     /** Whether the leader rejects proposals and reads. */
     boolean isUnderWay() {
@@ -20,6 +26,12 @@ final class LeadershipTransfer {
     void begin(NodeId next) {
         successor = next;
         isAsked = false;
+        waitedAnswerCount = 0;
+    }
+
+    /** A peer has answered that its disk has the whole log. */
+    void onComplete(NodeId peer) {
+        waitedAnswerCount += peer.equals(successor) ? 1 : 0;
     }
 
     /**
@@ -29,7 +41,11 @@ final class LeadershipTransfer {
         successor = null;
     }
 
-    /** Returns the successor once, when the whole log is committed and on its disk; otherwise null. */
+    /**
+     * Returns the successor once, when the whole log is on its disk; otherwise null. The leader first commits that log,
+     * so that its callers get their results. But it does not wait long for that, because its own slow disk may be the
+     * very reason for the transfer.
+     */
     @Nullable
     NodeId due(Commitment commitment, long lastIndex) {
         NodeId next = successor;
@@ -38,7 +54,7 @@ final class LeadershipTransfer {
         }
         boolean isAllCommitted = commitment.commitIndex() == lastIndex;
         boolean hasWholeLog = commitment.matchIndex(next) == lastIndex;
-        isAsked = isAllCommitted && hasWholeLog;
+        isAsked = hasWholeLog && (isAllCommitted || waitedAnswerCount > MAX_WAITED_ANSWERS);
         return isAsked ? next : null;
     }
 }
