@@ -18,7 +18,7 @@ import reactor.core.publisher.Sinks;
 /**
  * The election timer as a stream: emits {@link ContactLapsed} after the minimum timeout without contact,
  * {@link ElectionTimeout} after a random longer one (§5.2), and so on. {@link AdaptiveElectionTimeout} moves that one
- * within its range.
+ * within its range, and {@link ElectionBackoff} extends it after failed ballots.
  *
  * <p>A contact only stores the time. The running delay compares it at its end, and waits for the rest: so a contact
  * costs one clock reading, not a cancelled and a new timer. If this node itself stalled ({@link StallDetector}), the
@@ -36,6 +36,7 @@ public final class ElectionTimer {
     private final StallDetector stalls;
     private final Supplier<RaftView> views;
     private final AdaptiveElectionTimeout adaptiveTimeout;
+    private final ElectionBackoff backoff = new ElectionBackoff();
     private final Sinks.Many<Integer> earlyTurns = Sinks.many().multicast().directBestEffort();
     /** The last contact before the latest pre-vote that this node refused. */
     private final Sinks.Many<Long> refusals = Sinks.many().replay().latest();
@@ -51,12 +52,18 @@ public final class ElectionTimer {
         this.lastContact = group.time().nanos();
     }
 
+    /** This node has become the leader. */
+    void leads(long term) {
+        backoff.onLeader(term);
+    }
+
     /** A leader was heard, or a vote was given. */
     public void contact() {
         restart();
         RaftView view = views.get();
         if (view.leader() != null) {
             adaptiveTimeout.heard(view.term(), lastContact);
+            backoff.onLeader(view.term());
         }
     }
 
@@ -111,8 +118,7 @@ public final class ElectionTimer {
     Flux<Event> follower(long epoch) {
         Flux<Event> silences = Flux.defer(() -> {
                     Duration drawn = draw();
-                    return lapse(epoch)
-                            .concatWith(Mono.defer(() -> timeout(epoch, adaptiveTimeout.timeout(drawn, views.get()))));
+                    return lapse(epoch).concatWith(Mono.defer(() -> timeout(epoch, followerTimeout(drawn))));
                 })
                 .repeat();
         return earlyTurns
@@ -121,6 +127,11 @@ public final class ElectionTimer {
                 .startWith(silences)
                 .switchMap(events -> events)
                 .doFirst(this::restart);
+    }
+
+    private Duration followerTimeout(Duration drawn) {
+        RaftView view = views.get();
+        return backoff.extend(adaptiveTimeout.timeout(drawn, view), view.term());
     }
 
     private Flux<Event> early(long epoch, int turn) {
@@ -141,8 +152,10 @@ public final class ElectionTimer {
     }
 
     /** The timer of a candidate or pre-candidate: when the ballot should have ended (§5.2, split votes). */
-    Mono<Event> ballot(long epoch) {
-        return Mono.defer(() -> stalls.delayUnstalled(draw())).thenReturn(new ElectionTimeout(epoch));
+    Mono<Event> ballot(long epoch, boolean isPreVote) {
+        return Mono.defer(() -> stalls.delayUnstalled(
+                        isPreVote ? draw() : backoff.extend(draw(), views.get().term())))
+                .thenReturn(new ElectionTimeout(epoch));
     }
 
     /** Emits after the shortest timeout without contact. */

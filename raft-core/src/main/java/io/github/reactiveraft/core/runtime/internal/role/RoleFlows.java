@@ -2,6 +2,7 @@ package io.github.reactiveraft.core.runtime.internal.role;
 
 import static reactor.core.publisher.Sinks.EmitFailureHandler.FAIL_FAST;
 
+import io.github.reactiveraft.api.Role;
 import io.github.reactiveraft.core.protocol.Event;
 import io.github.reactiveraft.core.protocol.RaftView;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
@@ -88,11 +89,15 @@ public final class RoleFlows {
     private Flux<Event> candidate(RaftView view) {
         return Flux.merge(
                 voteRound.collect(view).takeUntilOther(candidacy.betterCandidates(view)),
-                electionTimer.ballot(view.epoch()).repeat().transform(candidacy::unlessDiskStalls));
+                electionTimer
+                        .ballot(view.epoch(), view.role() == Role.PRE_CANDIDATE)
+                        .repeat()
+                        .transform(candidacy::unlessDiskStalls));
     }
 
     /** A leader replicates, changes the membership or hands over, and checks that it still has a quorum and a disk. */
     private Flux<Event> leader(RaftView view) {
+        electionTimer.leads(view.term());
         LeaderContext leadership = leaderships.apply(view);
         Flux<Event> proposals = Flux.merge(
                 new MembershipChange(leadership, followers::isReady).steps(),

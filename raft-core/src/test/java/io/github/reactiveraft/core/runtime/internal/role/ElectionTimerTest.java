@@ -176,7 +176,7 @@ class ElectionTimerTest {
     void ballotEndsOnceAtTheDrawnTime() {
         drawing(ofMillis(640));
 
-        bench.script(() -> timer().ballot(9))
+        bench.script(() -> timer().ballot(9, false))
                 .expectNoEvent(ofMillis(640))
                 .expectNext(new ElectionTimeout(9))
                 .expectComplete()
@@ -185,7 +185,8 @@ class ElectionTimerTest {
 
     @Test
     void cancelLeavesNothingBehind() {
-        Disposable following = timer().follower(1).mergeWith(timer().ballot(1)).subscribe();
+        Disposable following =
+                timer().follower(1).mergeWith(timer().ballot(1, false)).subscribe();
         bench.passMillis(600);
 
         following.dispose();
