@@ -29,7 +29,7 @@ public final class FailingTasks {
     private final NodeTime time;
     private final List<Supplier<Optional<Failing>>> tasks = new CopyOnWriteArrayList<>();
 
-    /** @param predicate what follows the node's name in a sentence */
+    /** A task that fails. The predicate follows the name of the node in a sentence. */
     public record Failing(ProblemCode code, String predicate) {}
 
     public FailingTasks(String node, NodeTime time) {
