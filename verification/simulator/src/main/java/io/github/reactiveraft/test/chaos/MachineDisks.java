@@ -133,6 +133,10 @@ final class MachineDisks {
         }
     }
 
+    boolean hasOldCopy(int node) {
+        return diskFaults.has(node, Fault.OLD_COPY);
+    }
+
     private record OldCopy(CrashDisk disk, Incarnation incarnation) {}
 
     void onFailure(NodeId id, boolean isStart, Throwable cause) {

@@ -97,7 +97,9 @@ final class Operators {
                 .members()
                 .subscribe(
                         former -> {
-                            Members wanted = any(former);
+                            Members wanted = Optional.of(any(former))
+                                    .filter(this::isSafe)
+                                    .orElse(former);
                             orders.add(node.admin()
                                     .changeMembers(wanted)
                                     .take(1)
@@ -223,6 +225,10 @@ final class Operators {
         long spoiledCount = wanted.voters().stream()
                 .filter(voter -> machines.mayBeSpoiled(cluster.number(voter)))
                 .count();
-        return 2 * spoiledCount < wanted.voters().size();
+        // A removed node may come back with an old copy of its data, but the checks no longer follow that disk.
+        boolean hasUnwatchedVoter = wanted.voters().stream()
+                .anyMatch(voter -> machines.disks().hasOldCopy(cluster.number(voter))
+                        && !cluster.checks().membership().hasVoter(voter));
+        return 2 * spoiledCount < wanted.voters().size() && !hasUnwatchedVoter;
     }
 }

@@ -73,7 +73,11 @@ final class ServingPhases<C, Q, R> {
     void checkProblems() {
         List<Integer> members = machines.members();
         if (members.size() == cluster.checks().membership().members().size()) {
-            RaftClient<C, Q, R> reader = cluster.client("reader", Duration.ofSeconds(10));
+            // A removed node that still runs would rightly report that, if it were asked.
+            RaftClient<C, Q, R> reader = cluster.client(
+                    "reader",
+                    Duration.ofSeconds(10),
+                    members.stream().mapToInt(Integer::intValue).toArray());
             new ProblemCheck(
                             cluster.simulation(),
                             cluster.network(),
