@@ -276,7 +276,8 @@ class HostCommandsTest extends HostFixture {
 
         raft("groups create d --kind greeter --replicas 1").done();
         disableAHandler("d");
-        assertThat(raft("diagnose").failed(1)).contains("Group d on h1");
+        Run diagnosed = raft("diagnose");
+        assertThat(diagnosed.failed(1) + diagnosed.out()).contains("HANDLER_DISABLED", "Group d on h1");
     }
 
     @Test

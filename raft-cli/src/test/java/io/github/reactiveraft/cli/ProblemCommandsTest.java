@@ -118,7 +118,8 @@ class ProblemCommandsTest extends HostFixture {
     void seedThatAcceptsButNeverAnswersIsListedSoon() throws IOException {
         initialCount = 1;
 
-        try (ServerSocket silent = new ServerSocket(ports.get(0), 50, InetAddress.getByName("127.0.0.1"))) {
+        try (ServerSocket silent =
+                new ServerSocket(ports.get(0), 50, InetAddress.getByAddress(new byte[] {127, 0, 0, 1}))) {
             assertThat(raft("status --timeout 1s").failed(3))
                     .contains("[NO_ANSWER]", silent.getLocalPort() + ": no answer in time");
         }

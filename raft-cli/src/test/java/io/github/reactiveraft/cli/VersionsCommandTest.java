@@ -103,7 +103,7 @@ class VersionsCommandTest extends HostFixture {
     void commandVersionOfASingleNodeLimitsTheRollback() {
         assertThat(onSingleNode(1, "versions").done())
                 .contains("A rollback to 0.5 is", "A rollback to 0.4 is still possible, one release at a time")
-                .doesNotContain("application");
+                .contains("The application has made no switch");
 
         assertThat(onSingleNode(2, "versions").done())
                 .contains(NEVER + "its command version 2 (group main)", "A rollback of only the library to 0.5 is")
@@ -127,7 +127,9 @@ class VersionsCommandTest extends HostFixture {
     void versionsOfTheRecipesAndOfServicesBelongToTheLibrary() {
         maxFeatureLevel = 1;
         deploy(RecipeMachine::new);
-        assertThat(raft("versions --group a").done()).contains("Version 2 is").doesNotContain("application");
+        assertThat(raft("versions --group a").done())
+                .contains("Version 2 is")
+                .contains("The application has made no switch");
 
         maxFeatureLevel = 3;
         deploy(RecipeMachine::new);
@@ -135,7 +137,7 @@ class VersionsCommandTest extends HostFixture {
 
         assertThat(awaitVersions("level in use: 3"))
                 .contains("A rollback to 0.5 is", "A rollback to 0.4 is no longer possible")
-                .doesNotContain("application");
+                .contains("The application has made no switch");
     }
 
     @Test

@@ -29,8 +29,8 @@ public final class InboundRequestTracker implements StepObserver {
     private final StepObserver next;
     private volatile long leaderHeardAt;
     private volatile @Nullable Duration lateInterval;
-    private @Nullable NodeId leader;
-    private long term;
+    private volatile @Nullable NodeId leader;
+    private volatile long term;
     private int lateCount;
     private boolean wasLeading;
 
@@ -97,6 +97,22 @@ public final class InboundRequestTracker implements StepObserver {
         Duration silence = leaderSilence();
         return view.role() == Role.LEADER
                 || (view.leader() != null && silence.compareTo(group.timing().electionTimeoutMax()) <= 0);
+    }
+
+    /**
+     * The leader, also if this node has just given up on it. One that is heard only now and then is often forgotten.
+     */
+    @Nullable
+    NodeId recentLeader(RaftView view) {
+        return view.leader() == null
+                        && view.term() == term
+                        && leaderSilence()
+                                        .compareTo(group.timing()
+                                                .electionTimeoutMax()
+                                                .multipliedBy(2))
+                                < 0
+                ? leader
+                : view.leader();
     }
 
     /** How long no leader was heard, since this node started. */

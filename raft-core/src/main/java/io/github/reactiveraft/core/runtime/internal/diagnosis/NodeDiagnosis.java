@@ -111,7 +111,7 @@ public final class NodeDiagnosis {
 
     private List<Problem> ofReadiness(NodeFacts facts, RaftView view) {
         List<Problem> found = local.ofReadiness(facts, view);
-        NodeId leader = view.leader();
+        NodeId leader = contacts.recentLeader(view);
         if (leader != null && group.oneWay().cannotCall(leader)) {
             PeerClient peer = peers.known(leader);
             found.add(PeerProblems.leaderNotCallable(facts, leader, peer == null ? "its address" : peer.address()));
