@@ -8,7 +8,7 @@ public enum ApplicationSwitch {
     /** To a schema on which the former release stops. The value is its revision. */
     FINAL_SCHEMA("switch final-schema"),
 
-    /** To a schema of a service that has only added, so that the former release still runs. Likewise. */
+    /** To a service's schema that has only added, so the former release still runs. The value is its revision. */
     REVOCABLE_SCHEMA("switch revocable-schema");
 
     private final String figure;

@@ -87,7 +87,7 @@ public record Problem(
         return new Problem(code, subject, code.severity, Readiness.READY, true, List.of(), wording);
     }
 
-    /** Likewise, without a reporter. */
+    /** A problem without a reporter, with the usual severity of its code. */
     public static Problem of(ProblemCode code, @Nullable String group, @Nullable NodeId member, String sentence) {
         return of(code, new Subject(group, member, null), Wording.whole(sentence));
     }
@@ -120,12 +120,12 @@ public record Problem(
         return new Problem(code, subject, other, readiness, isLive, suspects, wording);
     }
 
-    /** The sentence stays. */
+    /** The same problem about another subject. Its sentence does not change. */
     public Problem with(Subject other) {
         return new Problem(code, other, severity, readiness, isLive, suspects, Wording.whole(sentence()));
     }
 
-    /** For one who knows better what it is. */
+    /** The same problem with another code and sentence, for a caller that knows more than its reporter did. */
     public Problem as(ProblemCode other, String sentence) {
         return new Problem(other, subject, severity, readiness, isLive, suspects, Wording.whole(sentence));
     }

@@ -113,10 +113,10 @@ public final class Problems {
         List<Obstacle> causes = Stream.concat(Stream.ofNullable(problem.member()), problem.suspects().stream())
                 .flatMap(member -> causeOf(problem, member).stream())
                 .toList();
-        // The advice to start a member that is silent would be wrong, now that the reason is known.
         if (causes.isEmpty()) {
             addAsCause(problem);
         } else if (!code.isSilence()) {
+            // A silence with a known cause is left out, because its advice to start the member would be wrong.
             Set<Problem> listedUnder = new HashSet<>();
             boolean hasRealCause =
                     causes.stream().anyMatch(cause -> cause.problem().severity() != Severity.WARNING);
