@@ -52,7 +52,7 @@ public record Upgrade(
                 case FINAL_SCHEMA -> never + "revision " + version + " of its schema";
                 case REVOCABLE_SCHEMA ->
                     "The application can be rolled back from revision " + version
-                            + " of its schema, but not past a migration or retirement";
+                            + " of its schema, but not past a switch that migrates, retires or makes a field optional";
             };
         }
     }
