@@ -195,7 +195,7 @@ public final class DelayedQueue<T> {
      */
     private Mono<Boolean> settleWhenIdle(Lease lease, Outcome<T> outcome, long retryDelay) {
         lease.end();
-        Mono<Boolean> settled = Mono.defer(() -> lease.calls().thenRelease(() -> settle(lease, outcome, retryDelay)))
+        Mono<Boolean> settled = Mono.defer(() -> lease.afterCalls(() -> settle(lease, outcome, retryDelay)))
                 .defaultIfEmpty(false);
         List<Mono<Void>> calls =
                 outcome.failure().isPresent() ? lease.tasks().unfinished(true, client.timers()) : List.of();

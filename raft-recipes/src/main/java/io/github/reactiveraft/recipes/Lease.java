@@ -2,11 +2,14 @@ package io.github.reactiveraft.recipes;
 
 import static reactor.core.publisher.Sinks.EmitFailureHandler.FAIL_FAST;
 
+import io.github.reactiveraft.api.session.BlockingCalls;
 import io.github.reactiveraft.recipes.internal.LogSanitizer;
 import io.github.reactiveraft.recipes.internal.compat.RunningTasks;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.reactivestreams.Publisher;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -41,8 +44,8 @@ public final class Lease {
         this.claim = claim;
         this.resource = resource;
         this.signals = client.timers();
-        this.calls = new BlockingCalls(this, client);
-        this.release = Mono.defer(() -> end() ? calls.thenRelease(this::releaseInCluster) : Mono.empty())
+        this.calls = new BlockingCalls(this::requireHeld, client::blockingScheduler, signals);
+        this.release = Mono.defer(() -> end() ? afterCalls(this::releaseInCluster) : Mono.empty())
                 .cache();
     }
 
@@ -123,6 +126,14 @@ public final class Lease {
 
     BlockingCalls calls() {
         return calls;
+    }
+
+    /** Subscribes to a release when no call is running. A caller does not wait for a call that it has given up. */
+    <T> Mono<T> afterCalls(Supplier<Mono<T>> release) {
+        Optional<Mono<Void>> running = calls.running();
+        running.ifPresent(returned ->
+                session.orByExpiry(returned.then(Mono.defer(release))).subscribe());
+        return running.isPresent() ? Mono.empty() : release.get();
     }
 
     RunningTasks tasks() {

@@ -3,6 +3,7 @@ package io.github.reactiveraft.recipes;
 import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.session.BlockingCalls;
 import io.github.reactiveraft.api.session.SharedSchedulers;
 import java.time.Duration;
 import java.util.Collection;
@@ -262,7 +263,10 @@ public final class Recipes {
      *     start, and with {@link IllegalStateException} if the subscriber is not a part of guarded work
      */
     public static <T> Mono<T> blocking(Callable<? extends @Nullable T> call) {
-        return UserCodeBoundary.around(BlockingCalls.<T>call(call));
+        return UserCodeBoundary.around(
+                BlockingCalls.<T>call(
+                        call,
+                        "Recipes.blocking is not under a lease: return it as a part of the guarded work, or pass the lease to it"));
     }
 
     /**

@@ -81,7 +81,7 @@ final class SessionLeases {
         } else if (isRevocation(grant)) {
             LOG.warn("session={} has lost {}: an operator has revoked it", id.index(), lease);
             lease.revoke();
-            lease.calls().thenRelease(() -> release(grant.claim())).subscribe();
+            lease.afterCalls(() -> release(grant.claim())).subscribe();
         } else {
             session.grantUnlessLate(lease, grant.token());
         }

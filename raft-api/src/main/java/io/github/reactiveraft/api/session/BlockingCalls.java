@@ -1,4 +1,4 @@
-package io.github.reactiveraft.recipes;
+package io.github.reactiveraft.api.session;
 
 import static reactor.core.publisher.Sinks.EmitFailureHandler.FAIL_FAST;
 
@@ -10,31 +10,41 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
+import reactor.core.scheduler.Scheduler;
 import reactor.util.context.Context;
 import reactor.util.context.ContextView;
 
 /**
- * Counts the calls of {@link Recipes#blocking} under one lease. A call is counted in only while the lease is held, and
- * a release ends the lease before it reads the count. So either the call does not start, or the release waits for it.
- * For any thread.
+ * Counts the blocking calls under one lease of a recipe, or in one effect of a durable consumer. A call is counted in
+ * only while the lease is held, and a release ends the lease before it reads the count. So either the call does not
+ * start, or the release waits for it. For any thread.
  */
-final class BlockingCalls {
+public final class BlockingCalls {
 
-    private final Lease lease;
-    private final RecipeClient client;
+    private final Runnable requireHeld;
+    private final Supplier<Scheduler> threads;
+    private final Scheduler signals;
     private volatile List<BlockingCalls> around = List.of();
     private int count;
 
     /** Null unless somebody waits for the running calls. */
     private Sinks.@Nullable Empty<Void> returned;
 
-    BlockingCalls(Lease lease, RecipeClient client) {
-        this.lease = lease;
-        this.client = client;
+    /**
+     * Begins without a call.
+     *
+     * @param requireHeld throws once the lease has ended
+     * @param threads gives the scheduler for the calls
+     * @param signals tells that the calls have returned
+     */
+    public BlockingCalls(Runnable requireHeld, Supplier<Scheduler> threads, Scheduler signals) {
+        this.requireHeld = requireHeld;
+        this.threads = threads;
+        this.signals = signals;
     }
 
     /** Adds this lease to those that enclose some work. */
-    Context enclose(Context outer) {
+    public Context enclose(Context outer) {
         return outer.put(
                 BlockingCalls.class,
                 Stream.of(List.of(this), around, enclosing(outer))
@@ -46,7 +56,7 @@ final class BlockingCalls {
     /**
      * Likewise for the guard itself. A call that names this lease outside of its chain still counts for the outer ones.
      */
-    Context guard(Context outer) {
+    public Context guard(Context outer) {
         around = enclosing(outer);
         return enclose(outer);
     }
@@ -55,15 +65,18 @@ final class BlockingCalls {
         return context.<List<BlockingCalls>>getOrEmpty(BlockingCalls.class).orElse(List.of());
     }
 
-    static <T> Mono<T> call(Callable<? extends @Nullable T> call) {
+    /**
+     * Runs a call under all leases in its subscriber's context.
+     *
+     * @param withoutLease the message of the error if there is none
+     */
+    public static <T> Mono<T> call(Callable<? extends @Nullable T> call, String withoutLease) {
         return Mono.deferContextual(context -> {
             List<BlockingCalls> all = enclosing(context);
             return all.isEmpty()
-                    ? Mono.error(
-                            new IllegalStateException(
-                                    "Recipes.blocking is not under a lease: return it as a part of the guarded work, or pass the lease to it"))
+                    ? Mono.error(new IllegalStateException(withoutLease))
                     : Mono.defer(() -> BlockingCalls.<T>outcome(call, all))
-                            .subscribeOn(all.get(0).client.blockingScheduler());
+                            .subscribeOn(all.get(0).threads.get());
         });
     }
 
@@ -75,14 +88,15 @@ final class BlockingCalls {
             }
             return Mono.justOrEmpty(call.call());
         } catch (Throwable thrown) {
-            return UserCodeBoundary.error(thrown);
+            // Otherwise Reactor would throw an error that it considers fatal, instead of signalling it.
+            return Mono.<T>error(thrown).hide();
         } finally {
             all.subList(0, entered).forEach(BlockingCalls::leave);
         }
     }
 
     private synchronized void enter() {
-        lease.requireHeld();
+        requireHeld.run();
         count++;
     }
 
@@ -97,20 +111,12 @@ final class BlockingCalls {
     }
 
     /** For a lease that has ended: completes when its calls have returned. Empty if none is running. */
-    synchronized Optional<Mono<Void>> running() {
+    public synchronized Optional<Mono<Void>> running() {
         if (count == 0) {
             return Optional.empty();
         }
         returned = returned == null ? Sinks.empty() : returned;
         // The thread of a cancelled call may be interrupted.
-        return Optional.of(returned.asMono().publishOn(client.timers()));
-    }
-
-    /** Subscribes to a release when no call is running. A caller does not wait for a call that it has given up. */
-    <T> Mono<T> thenRelease(Supplier<Mono<T>> release) {
-        Optional<Mono<Void>> calls = running();
-        calls.ifPresent(
-                end -> lease.session().orByExpiry(end.then(Mono.defer(release))).subscribe());
-        return calls.isPresent() ? Mono.empty() : release.get();
+        return Optional.of(returned.asMono().publishOn(signals));
     }
 }
