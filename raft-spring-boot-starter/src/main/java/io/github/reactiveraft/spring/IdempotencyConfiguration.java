@@ -62,9 +62,11 @@ final class IdempotencyConfiguration {
 
     @Bean
     static IdempotencyKeys raftIdempotencyKeys(Environment environment) {
-        return new IdempotencyKeys(Binder.get(environment)
-                .bind("raft.web.idempotency-keys", RaftProperties.KeyMode.class)
-                .orElse(RaftProperties.KeyMode.AUTO));
+        Binder binder = Binder.get(environment);
+        return new IdempotencyKeys(
+                binder.bind("raft.web.idempotency-keys", RaftProperties.KeyMode.class)
+                        .orElse(RaftProperties.KeyMode.AUTO),
+                binder.bind("raft.web.write-legacy-keys", Boolean.class).orElse(false));
     }
 
     private static Object argument(

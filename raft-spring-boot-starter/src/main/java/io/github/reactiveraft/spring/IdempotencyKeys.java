@@ -7,12 +7,14 @@ import io.github.reactiveraft.tables.ServiceClient;
 import io.github.reactiveraft.tables.ServiceMessage;
 import io.github.reactiveraft.tables.internal.client.Calls;
 import io.github.reactiveraft.tables.internal.client.CommandNumbers;
+import io.github.reactiveraft.tables.internal.client.EffectContext;
 import io.github.reactiveraft.tables.internal.json.Json;
 import io.github.reactiveraft.tables.internal.protocol.JsonMessage;
 import io.github.reactiveraft.tables.internal.protocol.KeyedCommand;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -37,6 +39,7 @@ final class IdempotencyKeys implements BeanPostProcessor {
     private static final Logger LOG = LoggerFactory.getLogger(IdempotencyKeys.class);
 
     private final RaftProperties.KeyMode mode;
+    private final boolean writesLegacyKeys;
 
     /** At most a few for each route of the application. */
     private final Set<String> warnings = ConcurrentHashMap.newKeySet();
@@ -47,8 +50,13 @@ final class IdempotencyKeys implements BeanPostProcessor {
     private final AtomicLong runningUnmatchedCount = new AtomicLong();
     private final AtomicLong runUnmatchedCount = new AtomicLong();
 
-    IdempotencyKeys(RaftProperties.KeyMode mode) {
+    IdempotencyKeys(RaftProperties.KeyMode mode, boolean writesLegacyKeys) {
         this.mode = mode;
+        this.writesLegacyKeys = writesLegacyKeys;
+    }
+
+    boolean writesLegacyKeys() {
+        return writesLegacyKeys;
     }
 
     RaftProperties.KeyMode mode() {
@@ -107,7 +115,7 @@ final class IdempotencyKeys implements BeanPostProcessor {
     }
 
     private <R> Mono<R> countAsUnmatched(Mono<R> command, ContextView context) {
-        boolean isOfConsumer = context.hasKey(Calls.ReserveKeys.class);
+        boolean isOfConsumer = context.hasKey(EffectContext.class);
         return isOfConsumer
                 ? command
                 : Mono.using(
@@ -152,6 +160,11 @@ final class IdempotencyKeys implements BeanPostProcessor {
                     ? call
                     : found.map(request -> request.counted(call, Protection.UNKNOWN))
                             .orElseGet(() -> countAsUnmatched(call, context)));
+        }
+
+        @Override
+        public Optional<UUID> idFor(String purpose) {
+            return Optional.ofNullable(bound).map(request -> CommandNumbers.idOf(request.identity(), name, purpose));
         }
 
         @Override

@@ -9,6 +9,8 @@ import io.github.reactiveraft.tables.Refusal;
 import io.github.reactiveraft.tables.ServiceClient;
 import io.github.reactiveraft.tables.internal.client.Calls;
 import io.github.reactiveraft.tables.internal.client.CommandNumbers;
+import java.math.BigInteger;
+import java.security.SecureRandom;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
@@ -42,6 +44,8 @@ final class KeyedRequest {
 
     /** The weakest among its commands; null before the first. */
     private @Nullable Protection weakest;
+
+    private @Nullable String identity;
 
     private volatile boolean hasBoundClient;
     private final Disposable.Composite atEnd = Disposables.composite();
@@ -89,27 +93,28 @@ final class KeyedRequest {
                 return invalid("The " + HEADER + " cannot be used, because the credentials or cookies name no user");
             }
         }
-        CommandNumbers.Sequence sequence = numbers.sequence(shard, name);
-        Mono<R> sent = sequence.numbered(
-                        command, suffix -> send(command, shard, given.prefix() + suffix, given.formerPrefix() + suffix))
+        if (!shard.keysHoldEverywhere()) {
+            warn(
+                    "sends a command to a sharded service, so its " + HEADER
+                            + " protects only a repetition that goes to the same shard: declare idempotencyKeysAcrossShards(true)");
+        }
+        LegacyGuestKeys withFormerKeys = new LegacyGuestKeys(given, keys, shard, () -> weaken(Protection.UNKNOWN));
+        Mono<R> sent = numbers.numbered(
+                        command, shard, given.identity(), name, suffix -> withFormerKeys.submit(command, suffix))
                 .onErrorResume(
                         failure -> !needsKey && LegacyLeader.hasRejectedKey(failure),
                         failure -> withoutKey("the cluster is not at feature level 2 yet", plain));
-        Mono<R> counted = counted(sent, given.dependsOnCredentials() ? Protection.UNKNOWN : Protection.TRUE);
-        return hasBoundClient ? sequence.inTurn(counted) : counted;
+        boolean isSure = !given.dependsOnCredentials() && shard.keysHoldEverywhere();
+        Mono<R> counted = counted(sent, isSure ? Protection.TRUE : Protection.UNKNOWN);
+        return hasBoundClient ? numbers.inTurn(shard, name, counted) : counted;
     }
 
-    private <R> Mono<R> send(Command<R> command, Calls shard, String present, String former) {
-        if (former.equals(present)) {
-            return shard.submit(command, present, null);
+    /** The same for each repetition. Without a key, the request is not repeated, and its ids are random. */
+    synchronized String identity() {
+        if (identity == null) {
+            identity = key == null ? new BigInteger(128, new SecureRandom()).toString() : key.identity();
         }
-        return shard.submit(command, present, former)
-                .onErrorResume(
-                        LegacyLeader::hasRejectedAlias,
-                        rejected -> isStrict()
-                                ? Mono.error(new RaftException.NewerVersion(
-                                        "The leader cannot protect a guest with cookies until it is upgraded"))
-                                : shard.submit(command, former, null).doFirst(() -> weaken(Protection.UNKNOWN)));
+        return identity;
     }
 
     /** The command counts as run from its subscription on, unless its failure shows otherwise. */

@@ -15,10 +15,7 @@ final class LegacyLeader {
                         || FailureReason.FEATURE_LEVEL_TOO_LOW.isReasonOf(failure));
     }
 
-    /**
-     * Release 0.4 makes the keys of a guest from its cookies too, so those keys are sent as aliases. Its leader does
-     * not know aliases.
-     */
+    /** A leader of release 0.4 does not know aliases. */
     static boolean hasRejectedAlias(Throwable failure) {
         return failure instanceof RaftException.Rejected && FailureReason.UNKNOWN_KEY_ALIAS.isReasonOf(failure);
     }

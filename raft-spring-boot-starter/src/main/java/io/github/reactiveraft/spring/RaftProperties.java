@@ -119,11 +119,14 @@ record RaftProperties(
      * @param requestBodies Whether to read commands and queries from request bodies as the service reads them.
      * @param idempotencyKeys Whether commands get their keys from the header Idempotency-Key. If a key cannot be used,
      *     auto runs the command without it and warns, and strict refuses it.
+     * @param writeLegacyKeys Whether the outcome of a guest's request is also kept under the keys that older instances
+     *     of the application look for, although the cluster has switched to feature level 4.
      */
     record Web(
             @DefaultValue("true") Boolean problemDetails,
             @DefaultValue("true") Boolean requestBodies,
-            @DefaultValue("auto") KeyMode idempotencyKeys) {}
+            @DefaultValue("auto") KeyMode idempotencyKeys,
+            @DefaultValue("false") Boolean writeLegacyKeys) {}
 
     enum KeyMode {
         AUTO,

@@ -66,31 +66,38 @@ record RequestKey(String value, @Nullable String user, List<String> credentials)
 
     /** Callers that cannot be told apart must not be able to choose the same key by chance. */
     boolean isUsable() {
-        return user != null
-                || UUID.matcher(value).find()
-                || RANDOM.matcher(value).find();
+        return user != null || UUID.matcher(value).find() || isRandom();
     }
 
     /** Whether a repetition is recognised only while its credentials stay the same. */
     boolean dependsOnCredentials() {
-        return user == null && !relevantCredentials().isEmpty();
+        return user == null && !isRandom() && !credentials.isEmpty();
+    }
+
+    private boolean isRandom() {
+        return RANDOM.matcher(value).find();
     }
 
     /** A random key is a secret itself, so it needs no cookies to keep guests apart. */
     private List<String> relevantCredentials() {
-        return RANDOM.matcher(value).find()
+        return isRandom()
                 ? credentials.stream()
                         .filter(header -> !COOKIE.matcher(header).lookingAt())
                         .toList()
                 : credentials;
     }
 
-    /** The start of the keys of its commands. */
+    /** What identifies the request. A random key does so alone, whatever credentials come with it. */
+    String identity() {
+        return isRandom() ? prefixWith(List.of()) : prefix();
+    }
+
+    /** The start of the keys of its commands. Only a caller with the same one gets their results. */
     String prefix() {
         return prefixWith(relevantCredentials());
     }
 
-    /** The same on an instance that includes the cookies; see {@link LegacyLeader#hasRejectedAlias}. */
+    /** The same on an instance that includes the cookies; see {@link LegacyGuestKeys}. */
     String formerPrefix() {
         return UUID.matcher(value).find() ? prefixWith(credentials) : prefix();
     }

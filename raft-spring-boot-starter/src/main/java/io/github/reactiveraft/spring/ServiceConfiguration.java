@@ -16,10 +16,17 @@ import org.springframework.web.reactive.config.WebFluxConfigurer;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerAdapter;
 
-/** The beans for the web, in an application whose cluster runs a service. Other applications get none of them. */
+/** The beans of an application whose cluster runs a service. Other applications get none of them. */
 @Configuration(proxyBeanMethods = false)
 @Conditional(ServiceCondition.class)
 final class ServiceConfiguration {
+
+    ServiceConfiguration() {}
+
+    @Bean
+    static ConsumerHandOver raftConsumerHandOver(BeanFactory beans) {
+        return new ConsumerHandOver(beans);
+    }
 
     /** For both WebFlux and Web MVC. */
     @Configuration(proxyBeanMethods = false)

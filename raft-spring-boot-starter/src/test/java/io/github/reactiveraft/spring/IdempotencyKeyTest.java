@@ -42,6 +42,7 @@ import reactor.core.publisher.Mono;
 class IdempotencyKeyTest extends ApplicationFixture {
 
     private static final String RANDOM = "8e03978e-40d5-43e8-bc93-6894a57f9324";
+    private static final String HASHED = "8e03978e-40d5-53e8-bc93-6894a57f9324";
     private static final String[] ANN = {"Login", "ann"};
 
     private final HttpClient http =
@@ -145,8 +146,9 @@ class IdempotencyKeyTest extends ApplicationFixture {
         assertThat(twice("/add/g", RANDOM, "Accept", "*/*")).containsExactly("200 1", "200 1");
         assertThat(log).doesNotContain("Idempotency-Key");
 
-        assertThat(twice("/add/g", RANDOM, "Authorization", "ann")).containsExactly("200 2", "200 2");
-        assertThat(twice("/add/g", RANDOM, "X-Api-Key", "bob")).containsExactly("200 3", "200 3");
+        assertThat(post("/add/g", RANDOM, "Authorization", "ann")).startsWith("422");
+        assertThat(twice("/add/g", HASHED, "Authorization", "ann")).containsExactly("200 2", "200 2");
+        assertThat(twice("/add/g", HASHED, "X-Api-Key", "bob")).containsExactly("200 3", "200 3");
         assertThat(twice("/add/h", "short", "Accept", "*/*")).containsExactly("200 1", "200 2");
         assertThat(log).containsOnlyOnce("but no Principal").containsOnlyOnce("its key is not a UUID");
 
@@ -174,7 +176,7 @@ class IdempotencyKeyTest extends ApplicationFixture {
         assertThat(post("/add/a", "k", ANN)).startsWith("503");
         assertThat(post("/own/a", "k", ANN)).startsWith("503");
         assertThat(post("/add/a", "k", "Accept", "*/*")).startsWith("400").contains("random UUID");
-        assertThat(post("/add/a", RANDOM, "Authorization", "ann"))
+        assertThat(post("/add/a", HASHED, "Authorization", "ann"))
                 .startsWith("400")
                 .contains("name no user");
     }

@@ -96,7 +96,7 @@ class IdempotentClientTest extends ApplicationFixture {
     @ValueSource(strings = {"reactive", "servlet"})
     void responseTellsTheTruthAboutItsRequest(String kind) throws Exception {
         var application = start(
-                node(1, 1) + " raft.warm-up=false spring.main.web-application-type=" + kind,
+                node(1, 1) + " raft.warm-up=false raft.max-feature-level=3 spring.main.web-application-type=" + kind,
                 Everything.class,
                 Stock.class,
                 Routes.class);

@@ -12,7 +12,6 @@ import io.github.reactiveraft.tables.internal.machine.ServiceMachine;
 import io.github.reactiveraft.tables.internal.schema.Definition;
 import java.util.List;
 import java.util.SortedMap;
-import java.util.stream.IntStream;
 import reactor.core.scheduler.Scheduler;
 
 /**
@@ -132,13 +131,12 @@ public final class Service {
      * scheduler, such as that of a simulation.
      */
     public ServiceClient client(HostClient hosts, String name, Scheduler timers) {
-        List<String> groups = groupSpec(name).groupNames();
-        List<Calls> calls = IntStream.range(0, shards())
-                .mapToObj(shard -> new Calls(
-                        hosts.group(groups.get(shard), ServiceMessage.codecs()),
-                        timers,
-                        shards() == 1 ? "" : "-s" + shard))
-                .toList();
+        List<Calls> calls = Calls.ofShards(
+                groupSpec(name).groupNames().stream()
+                        .map(group -> hosts.group(group, ServiceMessage.codecs()))
+                        .toList(),
+                timers,
+                definition.sharding().keysHoldAcrossShards());
         return new ServiceClient(ShardRouter.owning(calls, definition.sharding()));
     }
 

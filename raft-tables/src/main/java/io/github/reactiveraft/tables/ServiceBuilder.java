@@ -252,6 +252,17 @@ public final class ServiceBuilder {
     }
 
     /**
+     * Sets whether an idempotency key holds across {@link #shards}; by default, each shard has keys of its own. If it
+     * does, a {@link Service#client} first has the key's own shard record where each command with a key goes. A
+     * repetition that would go to another shard is then refused with {@link Refusal.KeyReused}. That costs a second
+     * write for each such command, and it needs both shards. The keys that are already stored stay valid.
+     */
+    public ServiceBuilder idempotencyKeysAcrossShards(boolean hold) {
+        declarations.sharding().declareKeysAcrossShards(hold);
+        return this;
+    }
+
+    /**
      * Sets whether this member delays the switch to a new schema. While any member does, the cluster keeps its current
      * schema: it refuses newly declared types of commands, enables no features, and neither migrates nor retires
      * anything. An existing cluster that still logs commands instead of their writes goes on doing so, but a new

@@ -11,6 +11,7 @@ import io.github.reactiveraft.tables.internal.client.ConsumerWorker;
 import io.github.reactiveraft.tables.internal.client.ShardRouter;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
@@ -58,6 +59,11 @@ public final class ServiceClient {
             return this;
         }
 
+        /** Derives an id from the key of the request, for {@link ServiceClient#idFor}. The default has none. */
+        default Optional<UUID> idFor(String purpose) {
+            return Optional.empty();
+        }
+
         /**
          * Intercepts each read, and each command that already has an idempotency key. The default returns the call
          * unchanged.
@@ -78,10 +84,14 @@ public final class ServiceClient {
 
         @Override
         public <R> Mono<R> submit(Command<R> command, Object shard, Function<Optional<String>, Mono<R>> send) {
-            CommandNumbers.Sequence sequence = numbers.sequence(shard, name);
-            return around(
-                    sequence.inTurn(sequence.numbered(command, suffix -> send.apply(Optional.of(key + suffix)))),
-                    Optional.of(key));
+            Calls target = (Calls) shard;
+            Mono<R> sent = numbers.numbered(command, target, key, name, end -> send.apply(Optional.of(key + end)));
+            return around(numbers.inTurn(target, name, sent), Optional.of(key));
+        }
+
+        @Override
+        public Optional<UUID> idFor(String purpose) {
+            return Optional.of(CommandNumbers.idOf(key, name, purpose));
         }
 
         @Override
@@ -121,7 +131,7 @@ public final class ServiceClient {
      * as that of a simulated cluster.
      */
     public static ServiceClient of(RaftClient<ServiceMessage, ServiceMessage, ServiceMessage> raft, Scheduler timers) {
-        return new ServiceClient(ShardRouter.of(new Calls(raft, timers, "")));
+        return new ServiceClient(ShardRouter.of(new Calls(raft, timers)));
     }
 
     /**
@@ -160,6 +170,15 @@ public final class ServiceClient {
     }
 
     /**
+     * Completes when the workers of this client that have been cancelled have handed their consumers over, but after 8
+     * s at most. Wait for it before you close the node or client; otherwise the next worker may begin only after 10 s,
+     * and repeats the last effects.
+     */
+    public Mono<Void> awaitHandOver() {
+        return UserCodeGuard.around(router.awaitHandOver());
+    }
+
+    /**
      * Executes a command once, however often the result is subscribed to; see {@link RaftClient#submit}.
      *
      * @return the result; empty for {@link Void}
@@ -183,7 +202,8 @@ public final class ServiceClient {
      * <p>A key that begins with a {@link Delivery#id} is kept for as long as its event can be delivered again. A
      * {@link HandlerException} is not kept for it, so that the event gets through once the handler is fixed. With such
      * a key, {@link RaftException.Rejected} takes the place of {@link Refusal.KeyReused} and
-     * {@link Refusal.QuotaExceeded}.
+     * {@link Refusal.QuotaExceeded}. Once such a key may have expired, a command that is {@link #partOf part of} that
+     * delivery is rejected. For any other, such as a late callback, the key counts as new.
      *
      * @param idempotencyKey 1 to 255 characters. All callers share the keys of a service or shard, so begin a key that
      *     a user has chosen with the id of that user
@@ -234,6 +254,27 @@ public final class ServiceClient {
     public ServiceClient named(String name) {
         Objects.requireNonNull(name, "name");
         return keys == null ? this : new ServiceClient(router, keys.named(name));
+    }
+
+    /**
+     * Returns an id that is the same in each attempt at a request, because it is derived from the
+     * {@link #withIdempotencyKey idempotency key} of this client, its {@link #named name} and the given purpose. Use it
+     * for an id that a handler cannot make, such as a shard key. Whoever knows the key can compute it, and a key that
+     * is used again after its retention gives the same id again.
+     *
+     * <pre>{@code
+     * once.submit(new Place(once.idFor("order"), amount))
+     * }</pre>
+     *
+     * @throws IllegalStateException if this client is not bound to a request
+     */
+    public UUID idFor(String purpose) {
+        Objects.requireNonNull(purpose, "purpose");
+        return Optional.ofNullable(keys)
+                .flatMap(source -> source.idFor(purpose))
+                .orElseThrow(
+                        () -> new IllegalStateException(
+                                "This client is not bound to a request: use withIdempotencyKey(), or in Spring an @Idempotent parameter"));
     }
 
     /**
@@ -318,20 +359,61 @@ public final class ServiceClient {
      * Runs a side effect for each event of a durable consumer, in order and at least once. Subscribe in every process:
      * only one of them works at a time, and another takes over after about 10 s if it dies. An effect that fails is
      * logged and tried again, here and by other workers, and later events wait for it. Meanwhile the event is listed by
-     * the command {@code raft failed}.
+     * the command {@code raft failed}. If the consumer has an {@link DurableConsumer#orderedBy ordering key}, only
+     * events with equal keys keep their order, and wait for each other.
      *
-     * @param effect must not block; it is cancelled if this process loses contact with the cluster
+     * <p>When the subscription is cancelled, no further effect begins, and another worker takes over as soon as the
+     * running ones have returned. Those that take more than 5 s are cancelled, and the other worker begins 10 s later.
+     *
+     * @param effect must not block; see {@link DurableConsumer#blocking}. It is cancelled if this process loses contact
+     *     with the cluster
      * @return runs until it is cancelled, and completes when the node or client is closed
      */
     public <E> Mono<Void> consume(DurableConsumer<E> consumer, Function<Delivery<E>, ? extends Publisher<?>> effect) {
-        return UserCodeGuard.around(Mono.defer(() -> router.consume(consumer, null, effect)));
+        return consumer.orderingKey().isPresent()
+                ? consume(consumer, 1, effect)
+                : UserCodeGuard.around(Mono.defer(() -> router.consume(consumer, null, effect)));
     }
 
     /**
      * Consumes events like {@link #consume(DurableConsumer, Function)}, but runs several effects at a time. Events with
-     * equal ordering keys run one after the other, in their order. An event that fails holds up only those with its
-     * key, until 10,000 events have followed it, or 16 MiB of them wait in this process. Below feature level 3, it runs
-     * one effect at a time.
+     * equal {@link DurableConsumer#orderedBy ordering keys} run one after the other, in their order, and hold up no
+     * others. For the limits, see {@code docs/develop/consumers.md}.
+     *
+     * <pre>{@code
+     * shop.consume(PAYMENTS, 64, delivery -> provider.charge(delivery.event(), delivery.id()))
+     * }</pre>
+     *
+     * @param concurrency the most effects at a time for each shard, from 1 to 10,000
+     * @throws IllegalArgumentException if the concurrency is outside its range, or the consumer has no ordering key
+     */
+    public <E> Mono<Void> consume(
+            DurableConsumer<E> consumer, int concurrency, Function<Delivery<E>, ? extends Publisher<?>> effect) {
+        if (consumer.orderingKey().isEmpty()) {
+            throw new IllegalArgumentException("The consumer " + consumer.name()
+                    + " has no ordering key: name the field with orderedBy(), such as that of a customer's id");
+        }
+        ConsumerWorker.Parallelism<E> parallelism = new ConsumerWorker.Parallelism<>(concurrency, null);
+        return UserCodeGuard.around(Mono.defer(() -> router.consume(consumer, parallelism, effect)));
+    }
+
+    /**
+     * Makes the commands of a call, through any client, a part of a delivery that this client has {@link #consume
+     * consumed}. Their {@link #submit(Command, String) keys} then stay safe for as long as the event can come again.
+     * What an effect returns is a part of its delivery anyway, so use this only where that chain is broken:
+     *
+     * <pre>{@code
+     * shop.partOf(delivery, bank.submit(new Credit(account, 100), delivery.id())).block();
+     * }</pre>
+     */
+    public <R> Mono<R> partOf(Delivery<?> delivery, Mono<R> call) {
+        return router.partOf(Objects.requireNonNull(delivery, "delivery"), call);
+    }
+
+    /**
+     * Consumes events like {@link #consume(DurableConsumer, int, Function)}, but computes their ordering keys. Prefer
+     * that method: here, an event that is unfinished holds up all keys once 10,000 events have followed it, or 16 MiB
+     * of them wait in this process, and one that cannot be read holds them up at once.
      *
      * <pre>{@code
      * shop.consume(PAYMENTS, 64, Charge::customer, delivery -> provider.charge(delivery.event(), delivery.id()))
@@ -340,14 +422,19 @@ public final class ServiceClient {
      * @param concurrency the most effects at a time for each shard, from 1 to 10,000
      * @param orderingKey gives a value with {@code equals} and {@code hashCode}, such as the id of a customer. If it
      *     throws, the event is listed by the command {@code raft failed}, and all later ones wait
-     * @throws IllegalArgumentException if the concurrency is outside its range
+     * @throws IllegalArgumentException if the concurrency is outside its range, or the consumer declares its key
      */
     public <E> Mono<Void> consume(
             DurableConsumer<E> consumer,
             int concurrency,
             Function<? super E, ?> orderingKey,
             Function<Delivery<E>, ? extends Publisher<?>> effect) {
-        ConsumerWorker.Parallelism<E> parallelism = new ConsumerWorker.Parallelism<>(concurrency, orderingKey);
+        if (consumer.orderingKey().isPresent()) {
+            throw new IllegalArgumentException(
+                    "The consumer " + consumer.name() + " declares its ordering key, so leave out the function");
+        }
+        ConsumerWorker.Parallelism<E> parallelism =
+                new ConsumerWorker.Parallelism<>(concurrency, Objects.requireNonNull(orderingKey, "orderingKey"));
         return UserCodeGuard.around(Mono.defer(() -> router.consume(consumer, parallelism, effect)));
     }
 }

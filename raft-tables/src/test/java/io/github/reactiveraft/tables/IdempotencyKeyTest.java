@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.tables.internal.json.Json;
+import io.github.reactiveraft.tables.internal.protocol.KeyOptions;
 import io.github.reactiveraft.tables.internal.protocol.KeyedCommand;
 import java.time.Duration;
 import java.util.List;
@@ -157,8 +158,47 @@ class IdempotencyKeyTest {
         assertThat(member.submit(new Pay(5, 0), "cookie 1")).isEqualTo(10);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3, 4})
+    void sharedKeyGivesItsOutcomeOnlyToTheFirstCaller(int version) {
+        member.executions().forEach(execution -> execution.switchedOn(version));
+        KeyOptions shared = KeyOptions.NONE.withSharedKey("random");
+
+        assertThat(List.of(payWith("ann", shared), payWith("ann", shared), payWith("ann", KeyOptions.NONE)))
+                .containsOnly("{\"result\":5}");
+        assertThat(List.of(payWith("bob", shared), payWith("random", KeyOptions.NONE)))
+                .allMatch(outcome -> outcome.contains("KeyReused"));
+    }
+
+    @Test
+    void formerKeysAreReadButNoLongerWritten() {
+        member.submit(new Pay(5, 0), "old cookie");
+        KeyOptions one = KeyOptions.NONE.keepingOneKey();
+
+        assertThat(payWith("ann", one.withSharedKey("old").withAlias("old cookie")))
+                .isEqualTo("{\"result\":5}");
+        assertThat(payWith("bob", one.withSharedKey("old"))).contains("KeyReused");
+        assertThat(payWith("ann 2", one.withSharedKey("new").withAlias("cookie")))
+                .isEqualTo("{\"result\":10}");
+        assertThat(List.of(member.submit(new Pay(5, 0), "ann 2"), member.submit(new Pay(5, 0), "cookie")))
+                .containsExactly(15L, 20L);
+    }
+
+    @Test
+    void optionsThatAnEarlierLeaderWouldIgnoreNeedTheSwitch() {
+        member.executions().forEach(execution -> execution.switchedOn(3));
+
+        for (KeyOptions options : List.of(KeyOptions.NONE.keepingOneKey(), KeyOptions.NONE.withOldest(1))) {
+            assertThatThrownBy(() -> payWith("k", options)).matches(KeyOptions::areTooNew);
+        }
+    }
+
     private String payWith(String key, String alias) {
-        return member.send(new KeyedCommand(key, Json.utf8("{\"Pay\":{\"amount\":5}}"), alias)
+        return payWith(key, KeyOptions.NONE.withAlias(alias));
+    }
+
+    private String payWith(String key, KeyOptions options) {
+        return member.send(new KeyedCommand(key, Json.utf8("{\"Pay\":{\"amount\":5}}"), options)
                         .message()
                         .json())
                 .json();

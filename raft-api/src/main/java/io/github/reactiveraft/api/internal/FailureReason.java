@@ -36,6 +36,10 @@ public enum FailureReason {
     UNKNOWN_BUILT_IN,
     /** The leader's release does not know the aliases of idempotency keys. */
     UNKNOWN_KEY_ALIAS,
+    /** The leader's release knows aliases, but no other option or use of an idempotency key. */
+    UNKNOWN_KEY_OPTION,
+    /** The key has the id of a delivery that is so old that the key may have expired. */
+    OLD_DELIVERY,
     /** A single node was started on the directory of a host. */
     DIRECTORY_OF_HOST,
     /** The peer takes the request only after a handshake. */

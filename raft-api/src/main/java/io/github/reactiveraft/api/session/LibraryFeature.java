@@ -24,7 +24,9 @@ public enum LibraryFeature {
     CONFLICTS_OF_FAILED_ROWS(3, "0.5", Part.SERVICES),
     JOURNAL(3, "0.5", Part.HOSTS),
     FORMER_NAMES(3, "0.5", Part.HOSTS),
-    LEADER_ZONES(4, "0.6", Part.HOSTS);
+    LEADER_ZONES(4, "0.6", Part.HOSTS),
+    WIDE_DELIVERY_WINDOW(4, "0.6", Part.SERVICES),
+    FORMER_KEYS_ARE_ONLY_READ(4, "0.6", Part.SERVICES);
 
     /** All releases in their order. The last is this one. */
     public static final List<String> RELEASES = List.of("0.1", "0.2", "0.3", "0.4", "0.5", "0.6");

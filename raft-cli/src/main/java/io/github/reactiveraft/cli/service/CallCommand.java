@@ -48,7 +48,7 @@ public final class CallCommand extends ServiceCommand {
     private static final int OUTCOME_UNKNOWN = 7;
 
     private static final Set<String> BUILT_IN_QUERIES =
-            Set.of("raft-status", "raft-head", "raft-rows", "raft-backlog", "raft-failed");
+            Set.of("raft-status", "raft-head", "raft-rows", "raft-backlog", "raft-waiting", "raft-failed");
 
     @Parameters(
             index = "0",

@@ -46,7 +46,11 @@ public final class ReleasedTexts {
             row("The cluster is not at feature level", FailureReason.FEATURE_LEVEL_TOO_LOW),
             row(NOT_YET + "$", FailureReason.NOT_IN_SCHEMA_YET),
             row("The service has no (command|query) 'raft-", FailureReason.UNKNOWN_BUILT_IN),
-            row("takes the fields 'key' and 'command', and no others", FailureReason.UNKNOWN_KEY_ALIAS));
+            row("takes the fields 'key' and 'command', and no others", FailureReason.UNKNOWN_KEY_ALIAS),
+            row(
+                    "and perhaps 'alias', and no others|A built-in command takes no idempotency key",
+                    FailureReason.UNKNOWN_KEY_OPTION),
+            row("an event that its consumer has passed long ago", FailureReason.OLD_DELIVERY));
 
     private static final Map<String, FailureReason> REFUSALS = Map.of(
             HANDSHAKE_FIRST,

@@ -28,6 +28,9 @@ class ReleasedTextsTableTest {
             NOT_IN_SCHEMA_YET | 'command Bid' is not in the cluster's schema yet: send it again when all members are upgraded and run
             UNKNOWN_BUILT_IN | The service has no command 'raft-once', only [Bid]
             UNKNOWN_KEY_ALIAS | raft-once takes the fields 'key' and 'command', and no others
+            UNKNOWN_KEY_OPTION | raft-once takes the fields 'key', 'command' and perhaps 'alias', and no others
+            UNKNOWN_KEY_OPTION | A built-in command takes no idempotency key
+            OLD_DELIVERY | This key is the id of an event that its consumer has passed long ago, so the command may have run before.
             """)
     void wordsCountOnlyIfNoReasonCameWithThem(FailureReason reason, String text) {
         String sentForAUser = ReleasedTexts.nameToSend(new RaftException.Rejected(text, null));

@@ -11,10 +11,13 @@ import io.github.reactiveraft.tables.ServiceMessage;
 import io.github.reactiveraft.tables.internal.json.InvalidValueException;
 import io.github.reactiveraft.tables.internal.json.JsonType;
 import io.github.reactiveraft.tables.internal.protocol.JsonMessage;
+import io.github.reactiveraft.tables.internal.protocol.KeyOptions;
 import io.github.reactiveraft.tables.internal.protocol.KeyedCommand;
 import io.github.reactiveraft.tables.internal.protocol.Outcomes;
 import io.github.reactiveraft.tables.internal.protocol.Signature;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
@@ -35,15 +38,47 @@ public final class Calls {
     /** Ends the id of each delivery, because two shards may give an event the same time, index and number. */
     final String deliverySuffix;
 
+    /** Null unless keys hold across several shards. */
+    final @Nullable KeyTargets targets;
+
+    final Workers workers = new Workers();
+
     private final BusyCalls busy;
 
-    public Calls(
-            RaftClient<ServiceMessage, ServiceMessage, ServiceMessage> raft, Scheduler timers, String deliverySuffix) {
+    /** For a service without shards. */
+    public Calls(RaftClient<ServiceMessage, ServiceMessage, ServiceMessage> raft, Scheduler timers) {
+        this(raft, timers, "", null);
+    }
 
+    private Calls(
+            RaftClient<ServiceMessage, ServiceMessage, ServiceMessage> raft,
+            Scheduler timers,
+            String deliverySuffix,
+            @Nullable KeyTargets targets) {
         this.deliverySuffix = deliverySuffix;
+        this.targets = targets;
         this.raft = Objects.requireNonNull(raft, "raft");
         this.timers = Objects.requireNonNull(timers, "timers");
         this.busy = new BusyCalls(timers);
+    }
+
+    /** For each group of a service, in their order. */
+    public static List<Calls> ofShards(
+            List<RaftClient<ServiceMessage, ServiceMessage, ServiceMessage>> groups,
+            Scheduler timers,
+            boolean keysHoldAcrossShards) {
+        if (groups.size() == 1) {
+            return List.of(new Calls(groups.get(0), timers));
+        }
+        List<Calls> shards = new ArrayList<>();
+        KeyTargets targets = keysHoldAcrossShards ? new KeyTargets(shards) : null;
+        groups.forEach(group -> shards.add(new Calls(group, timers, "-s" + shards.size(), targets)));
+        return List.copyOf(shards);
+    }
+
+    /** Whether a key is also seen if a repetition of its request goes to another shard. */
+    public boolean keysHoldEverywhere() {
+        return deliverySuffix.isEmpty() || targets != null;
     }
 
     public <R> Mono<R> submit(Command<R> command) {
@@ -51,14 +86,17 @@ public final class Calls {
     }
 
     public <R> Mono<R> submit(Command<R> command, @Nullable String key) {
-        return submit(command, key, null);
+        return key == null ? submitAsIs(command, null, KeyOptions.NONE) : submit(command, key, KeyOptions.NONE);
     }
 
-    /** For the alias, see {@link KeyedCommand}. */
-    public <R> Mono<R> submit(Command<R> command, @Nullable String key, @Nullable String alias) {
+    public <R> Mono<R> submit(Command<R> command, String key, KeyOptions options) {
+        return KeyedCalls.submit(key, options, all -> submitAsIs(command, key, all));
+    }
+
+    private <R> Mono<R> submitAsIs(Command<R> command, @Nullable String key, KeyOptions options) {
         ServiceMessage message;
         try {
-            message = new KeyedCommand(key, JsonMessage.bytesOf(Signature.message(command)), alias).message();
+            message = new KeyedCommand(key, JsonMessage.bytesOf(Signature.message(command)), options).message();
         } catch (IllegalArgumentException invalid) {
             return Mono.error(rejected(invalid));
         }
@@ -73,11 +111,6 @@ public final class Calls {
                         : Mono.error(typed(failure)));
     }
 
-    /** In the Context of an effect. Each key is new, and begins with the id of the delivery. */
-    public interface ReserveKeys {
-        String next();
-    }
-
     /**
      * Sends a consumer's command again that a full service has refused, with a key that lets it use the reserve.
      *
@@ -87,8 +120,9 @@ public final class Calls {
         return Mono.deferContextual(context -> {
             withKey.compareAndSet(
                     null,
-                    context.<ReserveKeys>getOrEmpty(ReserveKeys.class)
-                            .map(keys -> submit(command, keys.next())
+                    context.<EffectContext>getOrEmpty(EffectContext.class)
+                            .flatMap(EffectContext::reserveKeys)
+                            .map(keys -> submit(command, keys.get())
                                     .onErrorMap(RaftException.Rejected.class, stillFull -> full))
                             .orElse(Mono.error(full)));
             return Objects.requireNonNull(withKey.get());

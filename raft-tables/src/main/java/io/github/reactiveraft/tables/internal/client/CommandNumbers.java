@@ -10,10 +10,12 @@ import io.github.reactiveraft.tables.internal.json.Hashes;
 import io.github.reactiveraft.tables.internal.json.Json;
 import io.github.reactiveraft.tables.internal.json.Scope;
 import io.github.reactiveraft.tables.internal.json.TypeMapper;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -23,7 +25,6 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.FluxSink;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
-import reactor.util.context.ContextView;
 
 /**
  * Numbers the commands of one request, so that each gets the same idempotency key when the request is repeated. Each
@@ -45,26 +46,51 @@ public final class CommandNumbers {
                         Json.utf8(outer), TypeMapper.of(String.class).encode(name, Scope.LENIENT)));
     }
 
-    /** The first subscription chooses what all subscribe to, so that the result still stands for one command. */
-    private static <R> Mono<R> deferOnce(Function<ContextView, Mono<R>> choice) {
-        return Mono.deferContextual(new Function<ContextView, Mono<R>>() {
-            private @Nullable Mono<R> chosen;
-
-            @Override
-            public synchronized Mono<R> apply(ContextView context) {
-                chosen = chosen == null ? choice.apply(context) : chosen;
-                return chosen;
-            }
-        });
+    /**
+     * An id that depends only on a request's key and on a purpose. It has the version 8, for ids of one's own making.
+     *
+     * @param name empty, or from {@link #nested}
+     */
+    public static UUID idOf(String key, String name, String purpose) {
+        ByteBuffer hash = ByteBuffer.wrap(Hashes.sha256(
+                Json.concat(TypeMapper.of(String.class).encode(key, Scope.LENIENT), Json.utf8(nested(name, purpose)))));
+        return new UUID((hash.getLong() & ~0xF000L) | 0x8000L, (hash.getLong() >>> 2) | Long.MIN_VALUE);
     }
 
-    /** The name is empty, or from {@link #nested}. */
-    public Sequence sequence(Object shard, String name) {
-        return sequences.computeIfAbsent(List.of(shard, name), first -> new Sequence(name));
+    /**
+     * Gives a command the next number for its shard and name. If keys hold across shards, it also gets the next number
+     * among all shards, under which its target is recorded first.
+     *
+     * @param key that of the request
+     * @param name empty, or from {@link #nested}
+     * @param send gets the end of the command's key
+     */
+    public <R> Mono<R> numbered(
+            Command<R> command, Calls shard, String key, String name, Function<String, Mono<R>> send) {
+        Sequence inShard = sequence(shard, name);
+        KeyTargets targets = shard.targets;
+        return targets == null
+                ? inShard.numbered(command, send)
+                : sequence(targets, name)
+                        .numbered(
+                                command,
+                                place -> inShard.numbered(
+                                        command,
+                                        suffix -> targets.record(key + place, shard)
+                                                .then(send.apply(suffix))));
     }
 
-    /** The commands with one name for one shard. */
-    public final class Sequence {
+    /** Subscribes when the earlier calls have ended that share their numbers with this one. */
+    public <R> Mono<R> inTurn(Calls shard, String name, Mono<R> call) {
+        return sequence(Objects.requireNonNullElse(shard.targets, shard), name).inTurn(call);
+    }
+
+    private Sequence sequence(Object shards, String name) {
+        return sequences.computeIfAbsent(List.of(shards, name), first -> new Sequence(name));
+    }
+
+    /** The commands with one name, for one shard or for all. */
+    private final class Sequence {
 
         private final String name;
 
@@ -82,8 +108,8 @@ public final class CommandNumbers {
         }
 
         /** Passes the end of the key to the function that sends the command. */
-        public <R> Mono<R> numbered(Command<R> command, Function<String, Mono<R>> send) {
-            return deferOnce(context -> {
+        <R> Mono<R> numbered(Command<R> command, Function<String, Mono<R>> send) {
+            return DeferOnce.of(context -> {
                 Numbered numbered = next(command);
                 return tracked(numbered, send.apply(numbered.suffix()));
             });
@@ -93,7 +119,7 @@ public final class CommandNumbers {
          * Subscribes when the earlier calls have ended. Say that two commands were sent together, and only number 2 was
          * executed. A repetition in the other order would execute it again, as number 1.
          */
-        public <R> Mono<R> inTurn(Mono<R> call) {
+        <R> Mono<R> inTurn(Mono<R> call) {
             return Mono.create(caller -> {
                 long gapsBefore = gapCount.get();
                 AtomicBoolean hasEnded = new AtomicBoolean();

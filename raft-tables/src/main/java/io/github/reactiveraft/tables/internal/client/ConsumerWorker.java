@@ -12,8 +12,8 @@ import io.github.reactiveraft.tables.internal.json.JsonType;
 import io.github.reactiveraft.tables.internal.json.TypeMapper;
 import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
 import java.time.Duration;
-import java.util.List;
-import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
@@ -22,11 +22,9 @@ import org.reactivestreams.Publisher;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
-import reactor.core.Exceptions;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
-import reactor.util.retry.Retry;
 
 /** Works for a durable consumer: takes its lease with some events, runs their effects, and acknowledges them. */
 public final class ConsumerWorker<E> {
@@ -38,11 +36,6 @@ public final class ConsumerWorker<E> {
     static final Duration RENEWAL = BuiltIn.LEASE.dividedBy(5);
 
     static final Duration POLL = Duration.ofSeconds(1);
-
-    /**
-     * After so many, the worker pauses for the time of a lease: the fault may be its own, and another one may succeed.
-     */
-    private static final int EFFECT_RETRIES = 5;
 
     /** An effect that takes longer is listed as failed work, but goes on. */
     private static final Duration SLOW_EFFECT = Duration.ofMinutes(1);
@@ -63,10 +56,13 @@ public final class ConsumerWorker<E> {
     private volatile String lastProblem = "";
     private volatile boolean hasToldLevel;
 
-    /** How many effects may run at a time, and which events must stay in their order. */
-    public record Parallelism<E>(int concurrency, Function<? super E, ?> orderingKey) {
+    /**
+     * How many effects may run at a time, and which events must stay in their order.
+     *
+     * @param orderingKey null for the one that the consumer declares
+     */
+    public record Parallelism<E>(int concurrency, @Nullable Function<? super E, ?> orderingKey) {
         public Parallelism {
-            Objects.requireNonNull(orderingKey, "orderingKey");
             if (concurrency < 1 || concurrency > BuiltIn.DELIVERY_WINDOW) {
                 throw new IllegalArgumentException(
                         "The concurrency must be 1 to " + BuiltIn.DELIVERY_WINDOW + ", but is " + concurrency);
@@ -95,8 +91,8 @@ public final class ConsumerWorker<E> {
     private Mono<Void> work() {
         return calls.read(new BuiltIn.GetBacklog(consumer.name()), ReadMode.LINEARIZABLE)
                 .flatMap(backlog -> backlog.waiting() == 0
-                        ? awaitEvent(backlog).flatMap(emitted -> claim(backlog.canSettle()))
-                        : backlog.leased() ? pause() : claim(backlog.canSettle()))
+                        ? awaitEvent(backlog).flatMap(emitted -> claim(backlog))
+                        : backlog.leased() ? pause() : claim(backlog))
                 .onErrorResume(
                         ConsumerWorker::mayPass,
                         problem ->
@@ -136,63 +132,22 @@ public final class ConsumerWorker<E> {
         return Mono.firstWithSignal(event, Mono.delay(POLL, polls).then());
     }
 
-    private Mono<Void> claim(boolean canSettle) {
-        if (parallelism != null && !canSettle && !hasToldLevel) {
+    private Mono<Void> claim(BuiltIn.Backlog backlog) {
+        if (parallelism != null && !backlog.canSettle() && !hasToldLevel) {
             hasToldLevel = true;
             LOG.warn("consumer={} runs one effect at a time until the cluster is at feature level 3", consumer.name());
         }
+        long claimedAt = calls.timers.now(TimeUnit.NANOSECONDS);
         return calls.submit(new BuiltIn.Claim(consumer.name()))
                 .timeout(CALL_TIMEOUT, calls.timers)
-                .flatMap(batch -> parallelism != null && canSettle
-                        ? new ParallelDeliveries<>(this, parallelism, batch).run()
-                        : process(batch, canSettle))
+                .flatMap(batch -> {
+                    ConsumerLease lease = new ConsumerLease(this, batch.lease(), claimedAt);
+                    return parallelism != null && backlog.canSettle()
+                            ? new ParallelDeliveries<>(this, lease, parallelism, backlog.canPassWindow())
+                                    .run(batch.events())
+                            : new SerialDeliveries<>(this, lease).run(batch.events(), backlog.canSettle());
+                })
                 .onErrorMap(InvalidValueException.class, Calls::unreadable);
-    }
-
-    private Mono<Void> process(BuiltIn.Batch batch, boolean canSettle) {
-        AtomicLong done = new AtomicLong();
-        Mono<Void> work = Mono.just(batch.events())
-                .expand(events -> Flux.fromIterable(events)
-                        .concatMap(event -> deliver(batch, event).doOnSuccess(none -> done.set(event.number())), 0)
-                        .then(canSettle && events.size() >= PAGE_EVENTS ? nextPage(batch, events) : Mono.empty()))
-                .then();
-        Mono<Void> lost = Mono.delay(RENEWAL, calls.timers)
-                .flatMap(due -> acknowledge(batch, done.get(), false))
-                .repeat()
-                .takeWhile(isHeld -> isHeld)
-                .then();
-        // Also if it is cancelled, or cannot read an event: another worker then continues at once, with the next event.
-        Mono<Void> release = ifPossible(Mono.defer(() -> acknowledge(batch, done.get(), true)));
-        return Mono.usingWhen(Mono.just(batch), held -> Mono.firstWithSignal(lost, work), held -> release)
-                .onErrorResume(
-                        Exceptions::isRetryExhausted,
-                        logged -> Mono.delay(BuiltIn.LEASE, calls.timers).then());
-    }
-
-    /** Acknowledges a page and fetches the next one in one call. Empty if the lease is lost. */
-    private Mono<List<BuiltIn.Waiting>> nextPage(BuiltIn.Batch batch, List<BuiltIn.Waiting> events) {
-        List<Long> done = events.stream().map(BuiltIn.Waiting::number).toList();
-        return Mono.defer(() -> calls.submit(new BuiltIn.Settle(
-                        consumer.name(), batch.lease(), done, done.get(done.size() - 1), PAGE_EVENTS, false)))
-                .timeout(CALL_TIMEOUT, calls.timers)
-                .map(BuiltIn.Batch::events);
-    }
-
-    private Mono<Boolean> acknowledge(BuiltIn.Batch batch, long upTo, boolean isRelease) {
-        return calls.submit(new BuiltIn.Acknowledge(consumer.name(), batch.lease(), upTo, isRelease))
-                .timeout(CALL_TIMEOUT, calls.timers);
-    }
-
-    private Mono<Void> deliver(BuiltIn.Batch batch, BuiltIn.Waiting event) {
-        return Mono.fromSupplier(() -> deliveryOf(event))
-                .flatMap(delivery -> attempt(batch, event, delivery)
-                        .retryWhen(Retry.backoff(EFFECT_RETRIES, Calls.PAUSE)
-                                .jitter(0)
-                                .scheduler(calls.timers)))
-                .onErrorResume(failure -> {
-                    Throwable cause = Exceptions.isRetryExhausted(failure) ? failure.getCause() : failure;
-                    return tell(batch, event, String.valueOf(cause)).then(Mono.error(failure));
-                });
     }
 
     /** Workers of all releases must compute the same id. Members recognize it among idempotency keys. */
@@ -202,16 +157,22 @@ public final class ConsumerWorker<E> {
         return new Delivery<>(id, consumer.eventType().cast(type.decode(Json.utf8(event.json()))));
     }
 
-    Mono<Void> attempt(BuiltIn.Batch batch, BuiltIn.Waiting event, Delivery<E> delivery) {
+    /** @param oldest see {@link EffectContext} */
+    Mono<Void> attempt(
+            ConsumerLease lease, BuiltIn.Waiting event, Delivery<E> delivery, long oldest, Runnable onSuccess) {
         Mono<Void> slow = Mono.delay(SLOW_EFFECT, calls.timers)
                 .then(Mono.defer(
-                        () -> tell(batch, event, "The effect has not ended within " + SLOW_EFFECT.toSeconds() + " s")))
+                        () -> tell(lease, event, "The effect has not ended within " + SLOW_EFFECT.toSeconds() + " s")))
                 .then(Mono.never());
-        Calls.ReserveKeys keys = () -> delivery.id() + "-reserve-" + batch.lease() + "-" + keyCount.incrementAndGet();
+        calls.workers.noteOldest(delivery.id(), oldest);
+        EffectContext own = new EffectContext(
+                delivery.id(),
+                oldest,
+                Optional.of(() -> delivery.id() + "-reserve-" + lease.number + "-" + keyCount.incrementAndGet()));
         Mono<Void> ended = UserCodeGuard.from(Flux.defer(() -> SubscriberHooks.withheldFrom(effect.apply(delivery)))
-                        .contextWrite(context -> context.put(Calls.ReserveKeys.class, keys)))
+                        .contextWrite(context -> context.put(EffectContext.class, own)))
                 .then();
-        return Mono.firstWithSignal(lostErrors.next(), ended, slow)
+        return Mono.firstWithSignal(lease.run(Mono.firstWithSignal(lostErrors.next(), ended), onSuccess), slow)
                 .doOnError(failure -> LOG.warn(
                         "consumer={} id={} the effect has failed, and will be tried again",
                         consumer.name(),
@@ -220,9 +181,9 @@ public final class ConsumerWorker<E> {
     }
 
     /** Lists the event as failed work. The next failure tries again if this does not get through. */
-    Mono<Void> tell(BuiltIn.Batch batch, BuiltIn.Waiting event, String cause) {
+    Mono<Void> tell(ConsumerLease lease, BuiltIn.Waiting event, String cause) {
         return ifPossible(calls.submit(new BuiltIn.Report(
-                        consumer.name(), batch.lease(), event.number(), BuiltIn.Failed.shortened(cause)))
+                        consumer.name(), lease.number, event.number(), BuiltIn.Failed.shortened(cause)))
                 .timeout(CALL_TIMEOUT, calls.timers));
     }
 

@@ -13,43 +13,103 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The events that a worker has got, in one queue for each ordering key. Only the first of a queue may run. For any
- * thread.
+ * The unfinished events that a worker has got, in one queue for each ordering key. Only the first of a queue may run.
+ * Of a long queue, it may keep only the numbers of the later events, so that one key cannot fill it. For any thread.
  */
 final class EventQueues {
 
-    /** Beyond so much JSON, the worker asks for no more events. */
+    // Beyond any of these, the worker asks for no more events.
     private static final int MOST_BYTES = 16 << 20;
+    private static final int MOST_EVENTS = 1_000_000;
+    private static final int MOST_KEYS = 100_000;
 
-    private final Map<Object, Deque<Entry>> queues = new HashMap<>();
+    // Beyond these, only the number of an event is kept, unless it is the first of its key.
+    private static final int BYTES_FOR_LATER_EVENTS = MOST_BYTES / 2;
+    private static final int EVENTS_OF_ONE_KEY = 1_000;
+
+    private final boolean canFetchAgain;
+    private final Map<Object, Queue> queues = new HashMap<>();
     private final List<Long> done = new ArrayList<>();
     /** In the order in which their attempts have begun. */
     private final Set<Entry> running = new LinkedHashSet<>();
 
+    /** Those that have only numbers left. */
+    private final Set<Queue> drained = new LinkedHashSet<>();
+
     private long byteCount;
+    private int eventCount;
     private int failingCount;
 
-    /** An event. Its attempts come one after the other. */
-    static final class Entry {
-        final BuiltIn.Waiting event;
-        private final Object key;
-        volatile long begunAt;
-        volatile long firstBegunAt;
-        private int failureCount;
+    private static final class Queue {
+        final Object key;
+        final Deque<Entry> entries = new ArrayDeque<>(1);
+        final Deque<Long> laterNumbers = new ArrayDeque<>(0);
 
-        private Entry(BuiltIn.Waiting event, Object key) {
-            this.event = event;
+        Queue(Object key) {
             this.key = key;
         }
     }
 
+    /** An event. Its attempts come one after the other. */
+    static final class Entry {
+        final BuiltIn.Waiting event;
+        private final Queue queue;
+        volatile long begunAt;
+        volatile long firstBegunAt;
+        private int failureCount;
+
+        private Entry(BuiltIn.Waiting event, Queue queue) {
+            this.event = event;
+            this.queue = queue;
+        }
+    }
+
+    /** @param canFetchAgain whether the cluster gives events by their numbers */
+    EventQueues(boolean canFetchAgain) {
+        this.canFetchAgain = canFetchAgain;
+    }
+
     /** Returns the event if it may run at once. */
     synchronized Optional<Entry> add(BuiltIn.Waiting event, Object orderingKey) {
-        Entry entry = new Entry(event, orderingKey);
-        Deque<Entry> queue = queues.computeIfAbsent(entry.key, first -> new ArrayDeque<>(1));
-        queue.add(entry);
+        Queue queue = queues.computeIfAbsent(orderingKey, Queue::new);
+        eventCount++;
+        boolean isCrowded = canFetchAgain
+                && !queue.entries.isEmpty()
+                && (queue.entries.size() >= EVENTS_OF_ONE_KEY || byteCount >= BYTES_FOR_LATER_EVENTS);
+        if (isCrowded || !queue.laterNumbers.isEmpty()) {
+            queue.laterNumbers.add(event.number());
+            return Optional.empty();
+        }
+        return keep(event, queue);
+    }
+
+    private Optional<Entry> keep(BuiltIn.Waiting event, Queue queue) {
+        Entry entry = new Entry(event, queue);
+        queue.entries.add(entry);
         byteCount += event.json().length();
-        return queue.size() == 1 ? Optional.of(entry) : Optional.empty();
+        return queue.entries.size() == 1 ? Optional.of(entry) : Optional.empty();
+    }
+
+    /** The next events of the keys that cannot go on without them. */
+    synchronized List<Long> toFetchAgain(int limit) {
+        if (drained.isEmpty() || byteCount >= MOST_BYTES) {
+            return List.of();
+        }
+        int each = byteCount >= BYTES_FOR_LATER_EVENTS ? 1 : Math.min(EVENTS_OF_ONE_KEY, limit / drained.size() + 1);
+        return drained.stream()
+                .flatMap(queue -> queue.laterNumbers.stream().limit(each))
+                .limit(limit)
+                .toList();
+    }
+
+    /** Like {@link #add}, for the events of {@link #toFetchAgain} in their order. */
+    synchronized Optional<Entry> addAgain(BuiltIn.Waiting event, Object orderingKey) {
+        Queue queue = Objects.requireNonNull(queues.get(orderingKey));
+        if (queue.laterNumbers.remove() != event.number()) {
+            throw new IllegalStateException("The event " + event.number() + " is not the next of its key");
+        }
+        drained.remove(queue);
+        return keep(event, queue);
     }
 
     synchronized void begun(Entry entry, long nanos) {
@@ -68,16 +128,19 @@ final class EventQueues {
 
     /** Returns the next event of the same key. */
     synchronized Optional<Entry> succeeded(Entry entry) {
-        Deque<Entry> queue = Objects.requireNonNull(queues.get(entry.key), "An ordering key has changed");
-        queue.remove();
+        Queue queue = entry.queue;
+        queue.entries.remove();
         running.remove(entry);
-        if (queue.isEmpty()) {
-            queues.remove(entry.key);
+        if (queue.entries.isEmpty() && queue.laterNumbers.isEmpty()) {
+            Objects.requireNonNull(queues.remove(queue.key), "An ordering key has changed");
+        } else if (queue.entries.isEmpty()) {
+            drained.add(queue);
         }
         done.add(entry.event.number());
+        eventCount--;
         byteCount -= entry.event.json().length();
         failingCount -= entry.failureCount > 0 ? 1 : 0;
-        return Optional.ofNullable(queue.peek());
+        return Optional.ofNullable(queue.entries.peek());
     }
 
     /** Returns how often this event has failed. */
@@ -87,9 +150,9 @@ final class EventQueues {
         return ++entry.failureCount;
     }
 
-    /** The events that have succeeded, in that order, and are not acknowledged. */
+    /** The first events that have succeeded, in that order, and are not acknowledged. One call takes them. */
     synchronized List<Long> done() {
-        return List.copyOf(done);
+        return List.copyOf(done.subList(0, Math.min(done.size(), BuiltIn.DELIVERY_WINDOW)));
     }
 
     synchronized void acknowledged(int count) {
@@ -105,8 +168,15 @@ final class EventQueues {
         return failingCount;
     }
 
+    synchronized boolean isIdle() {
+        return running.isEmpty();
+    }
+
     synchronized boolean hasRoom() {
-        return byteCount < MOST_BYTES;
+        return byteCount < MOST_BYTES
+                && eventCount < MOST_EVENTS
+                && queues.size() < MOST_KEYS
+                && done.size() < BuiltIn.DELIVERY_WINDOW;
     }
 
     synchronized boolean isEmpty() {

@@ -1,17 +1,16 @@
 package io.github.reactiveraft.tables.internal.client;
 
-import io.github.reactiveraft.api.RaftException;
-import io.github.reactiveraft.tables.Refusal;
 import io.github.reactiveraft.tables.internal.client.EventQueues.Entry;
 import io.github.reactiveraft.tables.internal.json.InvalidValueException;
 import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
 import io.github.reactiveraft.tables.internal.store.StoredRow;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -46,8 +45,11 @@ final class ParallelDeliveries<E> {
     private final ConsumerWorker<E> worker;
     private final Scheduler timers;
     private final ConsumerWorker.Parallelism<E> parallelism;
-    private final BuiltIn.Batch batch;
-    private final EventQueues queues = new EventQueues();
+    private final ConsumerLease lease;
+    private final Function<BuiltIn.Waiting, Object> orderingKeys;
+    private final boolean passesWindow;
+    private final EventQueues queues;
+    private final EventFetcher fetcher;
 
     // Both hold one event of each key at most.
     private final Feed<Mono<Void>> runnable = new Feed<>();
@@ -63,19 +65,34 @@ final class ParallelDeliveries<E> {
     private volatile @Nullable Throwable withoutKey;
 
     private volatile long succeededAt;
-    private volatile boolean isExhausted;
 
-    ParallelDeliveries(ConsumerWorker<E> worker, ConsumerWorker.Parallelism<E> parallelism, BuiltIn.Batch batch) {
+    /** See {@link EffectContext#oldest}. */
+    private volatile long oldest;
+
+    /** Present while the worker is giving up: until when it waits for the attempts that still run. */
+    private volatile OptionalLong givesUpAt = OptionalLong.empty();
+
+    ParallelDeliveries(
+            ConsumerWorker<E> worker,
+            ConsumerLease lease,
+            ConsumerWorker.Parallelism<E> parallelism,
+            boolean canPassWindow) {
         this.worker = worker;
         this.timers = worker.calls.timers;
+        this.lease = lease;
         this.parallelism = parallelism;
-        this.batch = batch;
+        this.orderingKeys = OrderingKeys.of(worker, parallelism.orderingKey());
+        // Programs with a function may rely on the window, for commands that they do not bind to their deliveries.
+        this.passesWindow = canPassWindow && parallelism.orderingKey() == null;
+        this.queues = new EventQueues(passesWindow);
+        this.fetcher = new EventFetcher(worker, lease, passesWindow);
         this.settledAt = timers.now(TimeUnit.NANOSECONDS);
         this.succeededAt = settledAt;
     }
 
-    /** Ends when all events are done, or the lease is lost or given up. That cancels the effects which still run. */
-    Mono<Void> run() {
+    /** Ends when all events are done, or the lease is lost or given up. */
+    Mono<Void> run(List<BuiltIn.Waiting> first) {
+        oldest = passesWindow ? first.get(0).number() : 0;
         Mono<Void> effects = runnable.flux
                 .flatMap(attempt -> attempt, parallelism.concurrency())
                 .then();
@@ -83,12 +100,11 @@ final class ParallelDeliveries<E> {
         Mono<Void> retries = paused.flux
                 .flatMap(pause -> pause, BuiltIn.DELIVERY_WINDOW)
                 .flatMap(
-                        entry ->
-                                Mono.create(ended -> runnable.add(attempt(entry).doOnTerminate(ended::success))),
+                        entry -> Mono.create(ended -> runnable.add(retry(entry).doOnTerminate(ended::success))),
                         Math.max(1, parallelism.concurrency() / 2))
                 .then();
-        Mono<Void> work = Mono.firstWithSignal(effects, retries, exchange());
-        return Mono.usingWhen(Mono.just(batch), held -> work, held -> worker.ifPossible(settle(queues.done(), 0, true)))
+        Mono<Void> work = Mono.firstWithSignal(effects, retries, exchange(first));
+        return lease.during(work, isRelease -> fetcher.settle(queues.done(), 0, 0, isRelease))
                 .then(Mono.defer(this::afterLease));
     }
 
@@ -96,15 +112,31 @@ final class ParallelDeliveries<E> {
         runnable.add(attempt(entry));
     }
 
+    /** A worker that is giving up lets its attempts run out, so that it need not cancel any. */
+    private Mono<Void> retry(Entry entry) {
+        return Mono.defer(() -> givesUpAt.isEmpty()
+                ? attempt(entry)
+                : Mono.fromRunnable(
+                        () -> paused.add(Mono.delay(FETCH_PAUSE, timers).thenReturn(entry))));
+    }
+
     private Mono<Void> attempt(Entry entry) {
-        return Mono.defer(() -> worker.attempt(batch, entry.event, worker.deliveryOf(entry.event)))
+        return Mono.fromSupplier(() -> worker.deliveryOf(entry.event))
+                .doOnError(unreadable -> LOG.warn(
+                        "consumer={} event {} cannot be read by this release, so it waits with the later ones of its key: {}",
+                        worker.consumer.name(),
+                        entry.event.number(),
+                        unreadable.toString()))
+                .flatMap(delivery -> worker.attempt(lease, entry.event, delivery, oldest, () -> succeeded(entry)))
                 .doFirst(() -> queues.begun(entry, timers.now(TimeUnit.NANOSECONDS)))
-                .doOnSuccess(none -> {
-                    succeededAt = timers.now(TimeUnit.NANOSECONDS);
-                    queues.succeeded(entry).ifPresent(this::begin);
-                })
                 .doOnError(failure -> paused.add(pauseAfter(failure, entry)))
                 .onErrorComplete();
+    }
+
+    private void succeeded(Entry entry) {
+        succeededAt = timers.now(TimeUnit.NANOSECONDS);
+        givesUpAt = OptionalLong.empty();
+        queues.succeeded(entry).ifPresent(this::begin);
     }
 
     private Mono<Entry> pauseAfter(Throwable failure, Entry entry) {
@@ -113,30 +145,33 @@ final class ParallelDeliveries<E> {
         long took = now - entry.begunAt;
         // An effect that has run for longer than this failure took may be a slow one that will succeed.
         if (now - succeededAt >= Math.max(HOPELESS.toNanos(), 2 * took) && queues.hasTriedAll(now - took - took / 4)) {
-            isExhausted = true;
+            givesUpAt = OptionalLong.of(givesUpAt.orElse(now + took + took / 4));
         }
         long millis = Math.min(BuiltIn.LEASE.toMillis(), Calls.PAUSE.toMillis() << Math.min(count - 1, Byte.SIZE));
         boolean isReported = now - entry.firstBegunAt >= REPORT_AFTER.toNanos()
                 && (queues.failingCount() <= REPORTED_KEYS
                         || Math.floorMod(StoredRow.mix(entry.event.number()), queues.failingCount() / REPORTED_KEYS + 1)
                                 == 0);
-        return (isReported ? worker.tell(batch, entry.event, String.valueOf(failure)) : Mono.<Void>empty())
+        return (isReported ? worker.tell(lease, entry.event, String.valueOf(failure)) : Mono.<Void>empty())
                 .then(Mono.delay(Duration.ofMillis(millis), timers))
                 .thenReturn(entry);
     }
 
-    private Mono<Void> exchange() {
+    private Mono<Void> exchange(List<BuiltIn.Waiting> first) {
         Flux<Boolean> rounds = Mono.delay(TICK, timers)
                 .flatMap(tick -> isOver() ? Mono.just(false) : settleIfDue())
                 .repeat();
-        return Mono.defer(() -> take(batch.events()))
+        return Mono.defer(() -> take(first))
                 .thenMany(rounds)
                 .takeWhile(goesOn -> goesOn)
                 .then();
     }
 
     private boolean isOver() {
-        return queues.isEmpty() ? !mayHaveMore || withoutKey != null : isExhausted;
+        if (queues.isEmpty()) {
+            return !mayHaveMore || withoutKey != null;
+        }
+        return givesUpAt.stream().anyMatch(time -> queues.isIdle() || timers.now(TimeUnit.NANOSECONDS) - time >= 0);
     }
 
     /** False if the lease is lost. */
@@ -145,52 +180,37 @@ final class ParallelDeliveries<E> {
         boolean wantsMore = withoutKey == null
                 && queues.hasRoom()
                 && queues.workingCount() < parallelism.concurrency() + pageEvents;
+        List<Long> again = queues.toFetchAgain(worker.maxPageEvents);
         long now = timers.now(TimeUnit.NANOSECONDS);
         if (done.isEmpty()
+                && again.isEmpty()
                 && !(wantsMore && mayHaveMore)
                 && now - settledAt < (wantsMore ? FETCH_PAUSE : ConsumerWorker.RENEWAL).toNanos()) {
             return Mono.just(true);
         }
         settledAt = now;
-        return settle(done, wantsMore ? pageEvents : 0, false)
-                .doOnError(
-                        failure -> failure instanceof RaftException.ResultLost || failure instanceof Refusal,
-                        tooLarge -> worker.maxPageEvents = ConsumerWorker.PAGE_EVENTS)
+        return fetcher.exchange(done, lastNumber, wantsMore ? pageEvents : 0, again)
                 .flatMap(next -> {
                     if (next.events().size() == pageEvents && queues.workingCount() < parallelism.concurrency()) {
                         // The effects have had to wait for this page.
                         pageEvents = Math.min(2 * pageEvents, worker.maxPageEvents);
                     }
                     queues.acknowledged(done.size());
+                    oldest = Math.max(oldest, next.oldest());
                     mayHaveMore = !wantsMore || !next.events().isEmpty();
+                    next.again()
+                            .forEach(event -> queues.addAgain(event, orderingKeys.apply(event))
+                                    .ifPresent(this::begin));
                     return take(next.events()).thenReturn(true);
                 })
                 .defaultIfEmpty(false);
-    }
-
-    private Mono<BuiltIn.Batch> settle(List<Long> done, int limit, boolean isRelease) {
-        return worker.calls
-                .submit(new BuiltIn.Settle(worker.consumer.name(), batch.lease(), done, lastNumber, limit, isRelease))
-                .timeout(ConsumerWorker.CALL_TIMEOUT, timers);
-    }
-
-    /** Decodes the event anew in each call. */
-    private Object orderingKeyOf(BuiltIn.Waiting event) {
-        Object key = parallelism.orderingKey().apply(worker.deliveryOf(event).event());
-        return Optional.ofNullable(key instanceof byte[] bytes ? ByteBuffer.wrap(bytes) : key);
     }
 
     private Mono<Void> take(List<BuiltIn.Waiting> events) {
         for (BuiltIn.Waiting event : events) {
             Optional<Entry> first;
             try {
-                Object key = orderingKeyOf(event);
-                Object again = orderingKeyOf(event);
-                if (!key.equals(again) || key.hashCode() != again.hashCode()) {
-                    throw new IllegalArgumentException(
-                            "The ordering keys of two equal events differ, so their order would be lost. Return a value such as a text, a number or a record of those, and no array");
-                }
-                first = queues.add(event, key);
+                first = queues.add(event, orderingKeys.apply(event));
             } catch (Throwable thrown) {
                 withoutKey = thrown;
                 LOG.warn(
@@ -198,7 +218,7 @@ final class ParallelDeliveries<E> {
                         worker.consumer.name(),
                         event.number(),
                         thrown);
-                return worker.tell(batch, event, "It has no ordering key: " + thrown);
+                return worker.tell(lease, event, "It has no ordering key: " + thrown);
             }
             lastNumber = event.number();
             first.ifPresent(this::begin);
@@ -211,7 +231,7 @@ final class ParallelDeliveries<E> {
         if (withoutKey instanceof InvalidValueException unreadable) {
             return Mono.error(unreadable);
         }
-        return isExhausted || withoutKey != null
+        return givesUpAt.isPresent() || withoutKey != null
                 ? Mono.delay(ConsumerWorker.POLL.plus(FETCH_PAUSE), timers).then()
                 : Mono.empty();
     }

@@ -53,8 +53,8 @@ public final class ShardBackup {
             Scheduler timers) {
         return Mono.defer(() -> {
             List<ShardBackup> shards = IntStream.range(0, clients.size())
-                    .mapToObj(shard -> new ShardBackup(
-                            new Calls(clients.get(shard), timers, ""), Mono.defer(() -> save.apply(shard))))
+                    .mapToObj(shard ->
+                            new ShardBackup(new Calls(clients.get(shard), timers), Mono.defer(() -> save.apply(shard))))
                     .toList();
             Mono<Void> released = all(shards, ShardBackup::release).cache();
             Mono<Boolean> areHeld = all(shards, ShardBackup::hold)

@@ -18,6 +18,7 @@ import io.github.reactiveraft.tables.internal.protocol.RangeKeys;
 import io.github.reactiveraft.tables.internal.schema.Sharding;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
@@ -95,16 +96,47 @@ public final class ShardRouter {
 
     public Mono<Void> close() {
         return ownsClients
-                ? Flux.fromIterable(shards).flatMap(shard -> shard.raft.close()).then()
+                ? awaitHandOver()
+                        .thenMany(Flux.fromIterable(shards))
+                        .flatMap(shard -> shard.raft.close())
+                        .then()
                 : Mono.empty();
     }
 
+    /** It does not wait for a blocking call that goes on after its cancellation. */
+    public Mono<Void> awaitHandOver() {
+        return Mono.defer(() -> {
+            List<Mono<Void>> handOvers =
+                    shards.stream().flatMap(shard -> shard.workers.handOvers()).toList();
+            return handOvers.isEmpty()
+                    ? Mono.empty()
+                    : Mono.when(handOvers)
+                            .take(ConsumerLease.GRACE.plus(ConsumerWorker.CALL_TIMEOUT), shards.get(0).timers);
+        });
+    }
+
+    /** Makes a call a part of a delivery that a worker of this client has got. */
+    public <R> Mono<R> partOf(Delivery<?> delivery, Mono<R> call) {
+        return call.contextWrite(context -> {
+            long oldest = shards.stream()
+                    .mapToLong(shard -> shard.workers.oldestFor(delivery.id()))
+                    .max()
+                    .orElseThrow();
+            boolean isInEffect = context.<EffectContext>getOrEmpty(EffectContext.class)
+                    .filter(effect -> effect.id().equals(delivery.id()))
+                    .isPresent();
+            return isInEffect
+                    ? context
+                    : context.put(EffectContext.class, new EffectContext(delivery.id(), oldest, Optional.empty()));
+        });
+    }
+
     public <R> Mono<R> submit(Command<R> command, @Nullable String key) {
-        try {
-            return ownerOf(command).submit(command, key);
-        } catch (IllegalArgumentException invalid) {
-            return Mono.error(Calls.rejected(invalid));
-        }
+        return route(
+                command,
+                shard -> key == null || shard.targets == null
+                        ? shard.submit(command, key)
+                        : shard.targets.record(key, shard).then(shard.submit(command, key)));
     }
 
     /** Passes the shard that owns a command to {@code submit}. A command without a valid shard key is rejected. */

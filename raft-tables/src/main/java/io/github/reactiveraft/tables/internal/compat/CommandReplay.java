@@ -10,8 +10,8 @@ import io.github.reactiveraft.tables.internal.json.KeyType;
 import io.github.reactiveraft.tables.internal.json.RecordType;
 import io.github.reactiveraft.tables.internal.json.Scope;
 import io.github.reactiveraft.tables.internal.json.TypeMapper;
+import io.github.reactiveraft.tables.internal.machine.ClientCommands;
 import io.github.reactiveraft.tables.internal.machine.Commit;
-import io.github.reactiveraft.tables.internal.machine.ConsumerCommands;
 import io.github.reactiveraft.tables.internal.machine.FailureLog;
 import io.github.reactiveraft.tables.internal.machine.HandlerInspector;
 import io.github.reactiveraft.tables.internal.machine.PendingTransaction;
@@ -115,7 +115,7 @@ public final class CommandReplay {
                 return new Request(name, null, SET_SCHEMA.read(message, Scope.LENIENT));
             }
             Handler<Transaction> handler =
-                    ConsumerCommands.versionOf(name) > 1 ? null : ConsumerCommands.orUsers(name, state.definition());
+                    ClientCommands.versionOf(name) > 1 ? null : ClientCommands.handlerOf(name, state.definition());
             if (handler == null || !state.binding().schema().has(handler.element())) {
                 return new Request(name, null, null);
             }

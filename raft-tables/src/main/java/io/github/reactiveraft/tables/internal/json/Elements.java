@@ -20,7 +20,7 @@ public final class Elements {
     public static final String DEFAULT = " default";
 
     static final String CONSTANT = "constant";
-    static final String SUBTYPE = "subtype";
+    public static final String SUBTYPE = "subtype";
 
     private final Set<String> retired;
     private final SortedMap<String, String> described = new TreeMap<>();

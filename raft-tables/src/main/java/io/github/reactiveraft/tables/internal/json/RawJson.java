@@ -33,7 +33,7 @@ public final class RawJson {
     }
 
     /** An object with these fields, whose names need no escapes. */
-    static byte[] object(SortedMap<String, byte[]> fields) {
+    public static byte[] object(SortedMap<String, byte[]> fields) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         out.write('{');
         fields.forEach((name, value) -> {

@@ -29,16 +29,20 @@ public final class ShardKey {
     }
 
     static RecordField field(JsonType owner, String name) {
-        List<RecordField> fields = owner instanceof RecordType record ? record.fields() : List.of();
-        RecordField field = fields.stream()
-                .filter(each -> each.name().equals(name))
-                .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException(owner.name() + " has no field '" + name + "', only "
-                        + fields.stream().map(RecordField::name).toList()));
+        RecordField field = anyField(owner, name);
         if (!field.isRequired()) {
             throw new IllegalArgumentException(field.element() + " cannot be optional or have a default");
         }
         return field;
+    }
+
+    static RecordField anyField(JsonType owner, String name) {
+        List<RecordField> fields = owner instanceof RecordType record ? record.fields() : List.of();
+        return fields.stream()
+                .filter(each -> each.name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException(owner.name() + " has no field '" + name + "', only "
+                        + fields.stream().map(RecordField::name).toList()));
     }
 
     /** Throws {@link InvalidValueException} if the field is null. */

@@ -7,7 +7,6 @@ import io.github.reactiveraft.tables.Transaction;
 import io.github.reactiveraft.tables.internal.json.InvalidValueException;
 import io.github.reactiveraft.tables.internal.json.Json;
 import io.github.reactiveraft.tables.internal.json.Scope;
-import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
 import io.github.reactiveraft.tables.internal.protocol.KeyedCommand;
 import io.github.reactiveraft.tables.internal.protocol.Outcomes;
 import io.github.reactiveraft.tables.internal.protocol.Signature;
@@ -29,14 +28,14 @@ record CommandCheck(Binding binding, boolean logsWrites) {
             KeyedCommand keyed = KeyedCommand.read(message);
             String name = Json.tagOf(keyed.command());
             Signature ofOperator = CommandRunner.OF_OPERATORS.get(name);
-            if (!logsWrites && (keyed.key() != null || ofOperator != null || ConsumerCommands.versionOf(name) > 1)) {
+            if (!logsWrites && (keyed.key() != null || ofOperator != null || ClientCommands.versionOf(name) > 1)) {
                 throw Outcomes.notYet(
                         FailureReason.FEATURE_LEVEL_TOO_LOW,
                         "The cluster is not at feature level " + LibraryFeature.LOGGED_WRITES.level()
                                 + ", so it has no idempotency keys, no failed work and no holds");
             }
-            if (keyed.key() != null && name.startsWith(BuiltIn.PREFIX)) {
-                throw new InvalidValueException("A built-in command takes no idempotency key");
+            if (keyed.key() != null && !ClientCommands.takesKey(name)) {
+                throw new InvalidValueException("This built-in command takes no idempotency key");
             }
             if (ofOperator != null) {
                 ofOperator.read(message, Scope.STRICT);
@@ -66,7 +65,7 @@ record CommandCheck(Binding binding, boolean logsWrites) {
     }
 
     private Handler<Transaction> handler(String name) {
-        Handler<Transaction> handler = ConsumerCommands.orUsers(name, binding.definition());
+        Handler<Transaction> handler = ClientCommands.handlerOf(name, binding.definition());
         if (handler == null) {
             throw QueryRunner.unknown(
                     "command", name, binding.definition().commands().keySet());

@@ -1,7 +1,6 @@
 package io.github.reactiveraft.tables.internal.machine;
 
 import io.github.reactiveraft.api.RaftException;
-import io.github.reactiveraft.api.internal.FailureReason;
 import io.github.reactiveraft.api.session.LibraryFeature;
 import io.github.reactiveraft.tables.Refusal;
 import io.github.reactiveraft.tables.Transaction;
@@ -10,6 +9,7 @@ import io.github.reactiveraft.tables.internal.json.Json;
 import io.github.reactiveraft.tables.internal.json.Scope;
 import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
 import io.github.reactiveraft.tables.internal.protocol.JsonMessage;
+import io.github.reactiveraft.tables.internal.protocol.KeyOptions;
 import io.github.reactiveraft.tables.internal.protocol.KeyedCommand;
 import io.github.reactiveraft.tables.internal.protocol.Outcomes;
 import io.github.reactiveraft.tables.internal.protocol.Signature;
@@ -75,11 +75,9 @@ final class CommandRunner {
         } catch (InvalidValueException malformed) {
             throw new RaftException.Rejected(String.valueOf(malformed.getMessage()), malformed);
         }
-        int needed = builtIn instanceof BuiltIn.Drop
-                ? LibraryFeature.SUSPENSION_AFTER_ROLLBACK.version()
-                : ConsumerCommands.versionOf(name);
+        int needed = versionOf(name, builtIn, keyed.options());
         if (draft.version < needed) {
-            throw Outcomes.notYet(FailureReason.FEATURE_LEVEL_TOO_LOW, "The cluster is not at feature level " + needed);
+            throw Outcomes.belowLevel(needed);
         }
         boolean isBusy = state.binding().schema().revision() == 0 || state.isMigratingAll();
         if (builtIn == null && keyed.key() == null && !isBusy) {
@@ -105,7 +103,18 @@ final class CommandRunner {
         String key = keyed.key();
         return key == null
                 ? run(name, keyed.command())
-                : new KeyedRun(draft, handlers, key, keyed.alias(), keyed.command()).outcome();
+                : new KeyedRun(draft, handlers, key, keyed.options(), keyed.command()).outcome();
+    }
+
+    private static int versionOf(String name, @Nullable Object builtIn, KeyOptions options) {
+        if (options.oldest() > 0) {
+            return LibraryFeature.WIDE_DELIVERY_WINDOW.version();
+        } else if (options.keepsOneKey()) {
+            return LibraryFeature.FORMER_KEYS_ARE_ONLY_READ.version();
+        }
+        return builtIn instanceof BuiltIn.Drop
+                ? LibraryFeature.SUSPENSION_AFTER_ROLLBACK.version()
+                : ClientCommands.versionOf(name);
     }
 
     private JsonMessage operate(Object command, Holds holds) {
@@ -120,12 +129,12 @@ final class CommandRunner {
     }
 
     private JsonMessage drop(String element) {
-        if (!state.binding().isLeftOver(element)
-                || !(Schema.tableOf(element).isPresent() || element.startsWith(COMMAND))) {
+        Optional<Schema> without = state.binding().without(element);
+        if (without.isEmpty()) {
             return Outcomes.refused(
                     new Refusal(
                             InvalidValueException.quoted(element)
-                                    + " is not dropped. Name something that is only kept for another release, as 'raft service' does, such as 'consumer mailer'"));
+                                    + " is not dropped. Name something that is only kept for another release, as 'raft service' does, such as 'consumer mailer'. An event or a type goes only after everything that uses it"));
         }
         String name = element.substring(element.indexOf(' ') + 1);
         boolean isDone = !element.startsWith(COMMAND) || timers.cancelAll(name);
@@ -133,7 +142,7 @@ final class CommandRunner {
             new FailedWork(draft, timers, migrations).unlistEvents(name);
         }
         if (isDone) {
-            draft.bind(state.binding().schema().withoutAddition(element));
+            draft.bind(without.get());
             draft.compactLogs();
             draft.context.endBatch();
         }
@@ -201,7 +210,7 @@ final class CommandRunner {
     }
 
     private JsonMessage run(String name, byte[] json) {
-        Handler<Transaction> handler = Objects.requireNonNull(ConsumerCommands.orUsers(name, state.definition()));
+        Handler<Transaction> handler = Objects.requireNonNull(ClientCommands.handlerOf(name, state.definition()));
         JsonMessage outcome = handlers.attemptForCaller(
                         name,
                         json,

@@ -1,21 +1,20 @@
 package io.github.reactiveraft.tables.internal.machine;
 
-import io.github.reactiveraft.api.session.LibraryFeature;
 import io.github.reactiveraft.tables.Range;
 import io.github.reactiveraft.tables.Refusal;
 import io.github.reactiveraft.tables.Row;
 import io.github.reactiveraft.tables.Table;
 import io.github.reactiveraft.tables.Transaction;
+import io.github.reactiveraft.tables.View;
+import io.github.reactiveraft.tables.internal.json.InvalidValueException;
 import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
-import io.github.reactiveraft.tables.internal.protocol.Signature;
 import io.github.reactiveraft.tables.internal.schema.Definition;
-import io.github.reactiveraft.tables.internal.schema.Handler;
 import io.github.reactiveraft.tables.internal.schema.OwnTables;
-import io.github.reactiveraft.tables.internal.schema.Schema;
 import io.github.reactiveraft.tables.internal.store.KeyRange;
+import io.github.reactiveraft.tables.internal.store.StoredRow;
 import io.github.reactiveraft.tables.internal.store.TableData;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -23,50 +22,17 @@ import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** The commands with which workers take turns at a durable consumer. */
-public final class ConsumerCommands {
+final class ConsumerCommands {
 
     static final int BATCH_EVENTS = 100;
 
     /** Of one consumer. If the other system is down, all events of the window fail. */
     private static final int LISTED_EVENTS = 100;
 
-    private static final Handler<Transaction> CLAIM =
-            handler(BuiltIn.Claim.class, (claim, tx) -> claim((BuiltIn.Claim) claim, tx));
-    private static final Handler<Transaction> ACKNOWLEDGE =
-            handler(BuiltIn.Acknowledge.class, (done, tx) -> acknowledge((BuiltIn.Acknowledge) done, tx));
-
-    private static final Handler<Transaction> REPORT = handler(BuiltIn.Report.class, (report, tx) -> {
-        report((BuiltIn.Report) report, tx);
-        return null;
-    });
-
-    private static final Handler<Transaction> SETTLE =
-            handler(BuiltIn.Settle.class, (done, tx) -> settle((BuiltIn.Settle) done, tx));
-
-    private static final Map<String, Handler<Transaction>> BY_NAME =
-            Map.of(CLAIM.name(), CLAIM, ACKNOWLEDGE.name(), ACKNOWLEDGE, REPORT.name(), REPORT, SETTLE.name(), SETTLE);
-
     private ConsumerCommands() {}
 
-    private static Handler<Transaction> handler(Class<?> type, Handler.Code<Transaction> code) {
-        return new Handler<>(Signature.of(type), Schema.SERVICE, code, code);
-    }
-
-    /** The handler of a command that clients may send; null if there is none. */
-    public static @Nullable Handler<Transaction> orUsers(String name, Definition definition) {
-        return BY_NAME.getOrDefault(name, definition.commands().get(name));
-    }
-
-    /** The command version that has brought a command. */
-    public static int versionOf(String name) {
-        if (name.equals(SETTLE.name())) {
-            return LibraryFeature.PARALLEL_EFFECTS.version();
-        }
-        return name.equals(REPORT.name()) ? LibraryFeature.LOGGED_WRITES.version() : 1;
-    }
-
     /** The number of the first event in an outbox. */
-    static OptionalLong oldest(TableData outbox) {
+    private static OptionalLong oldest(TableData outbox) {
         return outbox.select(KeyRange.ALL).stream()
                 .mapToLong(row -> (Long) FailedWork.EVENT_KEYS.decode(row.key()))
                 .findFirst();
@@ -80,7 +46,7 @@ public final class ConsumerCommands {
                 .map(Definition.Outbox::table);
     }
 
-    private static BuiltIn.@Nullable Batch claim(BuiltIn.Claim claim, Transaction tx) {
+    static BuiltIn.@Nullable Batch claim(BuiltIn.Claim claim, Transaction tx) {
         Optional<Table<Long, BuiltIn.Waiting>> outbox = outbox(claim.consumer(), tx);
         if (outbox.isEmpty() || tx.get(OwnTables.LEASES, claim.consumer()).isPresent()) {
             return null;
@@ -95,14 +61,18 @@ public final class ConsumerCommands {
             long number, int limit, Table<Long, BuiltIn.Waiting> outbox, Transaction tx) {
         PendingTransaction own = (PendingTransaction) tx;
         long last = oldest(own.data(own.state.definition().table(outbox))).orElse(0) + BuiltIn.DELIVERY_WINDOW - 1;
-        return limit < 1 || number >= last
+        return number >= last ? List.of() : page(Range.all().from(number + 1).upTo(last), limit, outbox, tx);
+    }
+
+    private static List<BuiltIn.Waiting> page(Range range, int limit, Table<Long, BuiltIn.Waiting> outbox, View view) {
+        return limit < 1
                 ? List.of()
-                : tx.page(outbox, Range.all().from(number + 1).upTo(last), limit).rows().stream()
+                : view.page(outbox, range, limit).rows().stream()
                         .map(Row::value)
                         .toList();
     }
 
-    private static void report(BuiltIn.Report report, Transaction tx) {
+    static void report(BuiltIn.Report report, Transaction tx) {
         Optional<BuiltIn.Waiting> event =
                 outbox(report.consumer(), tx).flatMap(outbox -> tx.get(outbox, report.number()));
         if (event.isEmpty() || !tx.get(OwnTables.LEASES, report.consumer()).equals(Optional.of(report.lease()))) {
@@ -140,7 +110,7 @@ public final class ConsumerCommands {
                 .filter(any -> tx.get(OwnTables.LEASES, consumer).equals(Optional.of(lease)));
     }
 
-    private static boolean acknowledge(BuiltIn.Acknowledge done, Transaction tx) {
+    static boolean acknowledge(BuiltIn.Acknowledge done, Transaction tx) {
         Table<Long, BuiltIn.Waiting> outbox =
                 leasedOutbox(done.consumer(), done.lease(), tx).orElse(null);
         if (outbox == null) {
@@ -152,7 +122,7 @@ public final class ConsumerCommands {
         return true;
     }
 
-    private static BuiltIn.@Nullable Batch settle(BuiltIn.Settle settle, Transaction tx) {
+    static BuiltIn.@Nullable Batch settle(BuiltIn.Settle settle, Transaction tx) {
         if (settle.done().size() > BuiltIn.DELIVERY_WINDOW) {
             throw new Refusal("At most " + BuiltIn.DELIVERY_WINDOW + " events can be done at once");
         }
@@ -166,6 +136,34 @@ public final class ConsumerCommands {
         renew(settle.consumer(), settle.lease(), settle.release(), tx);
         return new BuiltIn.Batch(
                 settle.lease(), eventsAfter(settle.after(), settle.release() ? 0 : settle.limit(), outbox, tx));
+    }
+
+    /** Null unless the lease is held. */
+    static BuiltIn.@Nullable WaitingPage waiting(BuiltIn.GetWaiting asked, ServiceState state) {
+        Definition.Outbox outbox = state.definition().outboxes().get(asked.consumer());
+        StateView view = new StateView(state, true);
+        if (outbox == null || !view.get(OwnTables.LEASES, asked.consumer()).equals(Optional.of(asked.lease()))) {
+            return null;
+        }
+        List<BuiltIn.Waiting> again = new ArrayList<>();
+        long byteCount = 0;
+        for (int i = 0; i < asked.again().size() && byteCount < StateView.PAGE_BYTES; i++) {
+            long number = asked.again().get(i);
+            BuiltIn.Waiting event = view.get(outbox.table(), number)
+                    .orElseThrow(() -> new InvalidValueException("The event " + number + " does not wait"));
+            again.add(event);
+            byteCount += StoredRow.OVERHEAD_BYTES + event.json().length();
+        }
+        return new BuiltIn.WaitingPage(
+                firstUnfinished(outbox, state),
+                again,
+                page(Range.all().from(asked.after() + 1), asked.limit(), outbox.table(), view));
+    }
+
+    /** The number of the first event that waits, or of the next one. */
+    static long firstUnfinished(Definition.Outbox outbox, ServiceState state) {
+        return oldest(state.data(outbox.table().name()))
+                .orElse(state.topic(outbox.event().topic()).number() + 1);
     }
 
     private static void unlist(String consumer, LongPredicate isDone, Transaction tx) {

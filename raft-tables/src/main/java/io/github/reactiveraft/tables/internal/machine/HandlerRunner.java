@@ -216,7 +216,7 @@ final class HandlerRunner {
     Ended command(Handler<Transaction> handler, Object command, @Nullable KeyedRun key) {
         String name = "command " + handler.name();
         // A full cluster must still deliver its events, which frees space.
-        boolean hasQuota = !handler.element().equals(Schema.SERVICE);
+        boolean hasQuota = key != null || !handler.element().equals(Schema.SERVICE);
         JsonMessage refused;
         Refusal cause;
         PendingTransaction transaction =

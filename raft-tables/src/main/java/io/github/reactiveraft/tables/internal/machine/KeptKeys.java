@@ -5,6 +5,7 @@ import io.github.reactiveraft.tables.internal.json.Json;
 import io.github.reactiveraft.tables.internal.json.KeyType;
 import io.github.reactiveraft.tables.internal.json.TypeMapper;
 import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
+import io.github.reactiveraft.tables.internal.protocol.DeliveryKey;
 import io.github.reactiveraft.tables.internal.schema.Definition;
 import io.github.reactiveraft.tables.internal.schema.OwnTables;
 import io.github.reactiveraft.tables.internal.schema.TableDefinition;
@@ -24,8 +25,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The id of a delivery is pinned for as long as its event can be delivered again, and its retention begins only
  * then. A group knows that of its own events. Of another group's, it knows that an event is never delivered before all
- * which are a {@link BuiltIn#DELIVERY_WINDOW window} older have been acknowledged. When such a key expires, its number
- * is kept, so that a worker which was paused for all that time cannot run its command again.
+ * which are a {@link BuiltIn#DELIVERY_WINDOW window} older have been acknowledged, unless its command names the oldest
+ * unfinished one. When such a key expires, its number is kept, so that a worker which was paused for all that time
+ * cannot run its command again.
  */
 record KeptKeys(Draft draft) {
 
@@ -42,7 +44,7 @@ record KeptKeys(Draft draft) {
     private static final int IS_RESULT = 2;
     private static final byte IS_ALIAS = 4;
 
-    static byte[] rowKey(String key, BuiltIn.@Nullable DeliveryKey delivery) {
+    static byte[] rowKey(String key, @Nullable DeliveryKey delivery) {
         return delivery == null
                 ? hash(key, KEY_BYTES)
                 : Json.concat(hash(delivery.source(), HASH_BYTES), bytesOf(delivery.number()), hash(key, HASH_BYTES));
@@ -78,6 +80,32 @@ record KeptKeys(Draft draft) {
         return row == null || row.valueLength() == 0 || row.value()[0] == IS_ALIAS ? null : row.value();
     }
 
+    /** Notes from which event on the keys of a source must stay pinned, and up to which they may have come so far. */
+    void noteUnfinished(DeliveryKey key, long oldest) {
+        if (outboxOf(key) != null) {
+            return;
+        }
+        Optional<Unfinished> before = unfinishedOf(key);
+        Unfinished now = new Unfinished(
+                oldest, Math.max(key.number(), before.map(Unfinished::newest).orElse(0L)));
+        if (!before.equals(Optional.of(now))) {
+            byte[] value = Json.concat(bytesOf(now.oldest()), bytesOf(now.newest()));
+            draft.put(OwnTables.PINNED_KEYS, TableDefinition.opaqueRow(unfinishedKey(key), value, SortedRows.NEVER));
+        }
+    }
+
+    private record Unfinished(long oldest, long newest) {}
+
+    private Optional<Unfinished> unfinishedOf(DeliveryKey key) {
+        return Optional.ofNullable(pinned().get(unfinishedKey(key)))
+                .map(row -> ByteBuffer.wrap(row.value()))
+                .map(value -> new Unfinished(value.getLong(), value.getLong()));
+    }
+
+    private static byte[] unfinishedKey(DeliveryKey key) {
+        return hash(key.source() + " unfinished", HASH_BYTES);
+    }
+
     void keepAlias(String alias, byte[] rowKey, PendingTransaction tx) {
         tx.putOwn(
                 OwnTables.KEYS,
@@ -85,8 +113,7 @@ record KeptKeys(Draft draft) {
                         rowKey(alias, null), Json.concat(new byte[] {IS_ALIAS}, rowKey), draft.time()));
     }
 
-    void keep(
-            byte[] rowKey, BuiltIn.@Nullable DeliveryKey delivery, BuiltIn.KeptOutcome outcome, PendingTransaction tx) {
+    void keep(byte[] rowKey, @Nullable DeliveryKey delivery, BuiltIn.KeptOutcome outcome, PendingTransaction tx) {
         boolean isPinned = delivery != null && delivery.number() > acknowledgedUpTo(delivery);
         tx.putOwn(
                 isPinned ? OwnTables.PINNED_KEYS : OwnTables.KEYS,
@@ -94,35 +121,45 @@ record KeptKeys(Draft draft) {
     }
 
     /** Null if the event is of another group. */
-    private Definition.@Nullable Outbox outboxOf(BuiltIn.DeliveryKey key) {
+    private Definition.@Nullable Outbox outboxOf(DeliveryKey key) {
         String consumer = key.source().substring(0, key.source().lastIndexOf('-'));
         return key.source().equals(DeliveryKeys.sourceOf(draft.state, consumer))
                 ? draft.state.definition().outboxes().get(consumer)
                 : null;
     }
 
-    boolean isWaiting(BuiltIn.DeliveryKey key) {
+    boolean isWaiting(DeliveryKey key) {
         Definition.Outbox own = outboxOf(key);
         return own != null && draft.get(own.table(), key.number()).isPresent();
     }
 
-    private long acknowledgedUpTo(BuiltIn.DeliveryKey key) {
+    private long acknowledgedUpTo(DeliveryKey key) {
         Definition.Outbox own = outboxOf(key);
         if (own == null) {
             return key.number() - BuiltIn.DELIVERY_WINDOW;
         }
-        return ConsumerCommands.oldest(draft.state.data(own.table().name()))
-                        .orElse(draft.state.topic(own.event().topic()).number() + 1)
-                - 1;
+        return ConsumerCommands.firstUnfinished(own, draft.state) - 1;
     }
 
     /** Begins the retention of a portion of the keys from the same source whose events cannot come again. */
-    void unpinBefore(BuiltIn.DeliveryKey key) {
+    void unpinBefore(DeliveryKey key) {
         byte[] source = hash(key.source(), HASH_BYTES);
-        Iterator<StoredRow> rows = pinned().select(KeyRange.ALL
-                        .after(source)
-                        .upTo(Json.concat(source, bytesOf(Math.max(0, acknowledgedUpTo(key))))))
-                .iterator();
+        KeyRange passed = upTo(source, acknowledgedUpTo(key));
+        Unfinished live = unfinishedOf(key).orElse(null);
+        if (live != null) {
+            // Any command may have a number far beyond the window, also one that does not name the oldest event.
+            unpin(upTo(source, live.oldest() - 1));
+            passed = passed.from(Json.concat(source, bytesOf(live.newest() + 1)));
+        }
+        unpin(passed);
+    }
+
+    private static KeyRange upTo(byte[] source, long number) {
+        return KeyRange.ALL.after(source).upTo(Json.concat(source, bytesOf(Math.max(0, number))));
+    }
+
+    private void unpin(KeyRange keys) {
+        Iterator<StoredRow> rows = pinned().select(keys).iterator();
         for (int count = 0; draft.hasRoom(count) && rows.hasNext(); count++) {
             StoredRow row = rows.next();
             draft.expire(OwnTables.PINNED_KEYS.name(), row);
@@ -134,14 +171,11 @@ record KeptKeys(Draft draft) {
      * A window of large outcomes could fill the heap. So those that a batch of events has overtaken are kept only for
      * the retention. Their keys stay pinned, and a repetition after that is rejected.
      */
-    void thinOutBefore(BuiltIn.DeliveryKey key) {
+    void thinOutBefore(DeliveryKey key) {
         if (pinned().byteCount() < THIN_OUT_BYTES || outboxOf(key) != null) {
             return;
         }
-        byte[] source = hash(key.source(), HASH_BYTES);
-        KeyRange overtaken = KeyRange.ALL
-                .after(source)
-                .upTo(Json.concat(source, bytesOf(Math.max(0, key.number() - ConsumerCommands.BATCH_EVENTS))));
+        KeyRange overtaken = upTo(hash(key.source(), HASH_BYTES), key.number() - ConsumerCommands.BATCH_EVENTS);
         pinned().select(TableData.BY_KEY, overtaken, true).stream()
                 .limit(THIN_OUT_ROWS)
                 .filter(row -> row.valueLength() > SMALL_OUTCOME_BYTES)
@@ -168,7 +202,7 @@ record KeptKeys(Draft draft) {
     void unpinAcknowledged(String consumer) {
         String source = pinned().size() == 0 ? "" : DeliveryKeys.sourceOf(draft.state, consumer);
         if (!source.isEmpty()) {
-            unpinBefore(new BuiltIn.DeliveryKey(source, 0, ""));
+            unpinBefore(new DeliveryKey(source, 0, ""));
         }
     }
 

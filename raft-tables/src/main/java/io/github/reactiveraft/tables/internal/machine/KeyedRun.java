@@ -10,11 +10,14 @@ import io.github.reactiveraft.tables.internal.json.InvalidValueException;
 import io.github.reactiveraft.tables.internal.json.Json;
 import io.github.reactiveraft.tables.internal.json.Scope;
 import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
+import io.github.reactiveraft.tables.internal.protocol.DeliveryKey;
 import io.github.reactiveraft.tables.internal.protocol.JsonMessage;
+import io.github.reactiveraft.tables.internal.protocol.KeyOptions;
 import io.github.reactiveraft.tables.internal.protocol.Outcomes;
 import io.github.reactiveraft.tables.internal.schema.Handler;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,27 +28,31 @@ import org.jspecify.annotations.Nullable;
 final class KeyedRun {
 
     private static final int MAX_OUTCOME_BYTES = 256 << 10;
+
+    /** So many digits of a hash are kept in each format. */
+    private static final int KEPT_DIGITS = 16;
+
     private static final JsonMessage KEY_REUSED = Outcomes.refused(new Refusal(new Refusal.KeyReused()));
 
     private final Draft draft;
     private final ServiceState state;
     private final HandlerRunner handlers;
     private final String key;
-    private final Optional<String> alias;
-    private final BuiltIn.@Nullable DeliveryKey delivery;
+    private final KeyOptions options;
+    private final @Nullable DeliveryKey delivery;
     private final KeptKeys keys;
     private final byte[] rowKey;
     private final byte[] json;
     private final String textHash;
     private String valueHash = "";
 
-    KeyedRun(Draft draft, HandlerRunner handlers, String key, @Nullable String alias, byte[] json) {
-        this.alias = Optional.ofNullable(alias).filter(other -> !other.equals(key));
+    KeyedRun(Draft draft, HandlerRunner handlers, String key, KeyOptions options, byte[] json) {
+        this.options = options;
         this.draft = draft;
         this.state = draft.state;
         this.handlers = handlers;
         this.key = key;
-        this.delivery = DeliveryKeys.parse(key);
+        this.delivery = DeliveryKey.parse(key);
         this.keys = new KeptKeys(draft);
         this.rowKey = KeptKeys.rowKey(key, delivery);
         this.json = json;
@@ -54,48 +61,76 @@ final class KeyedRun {
 
     JsonMessage outcome() {
         String name = Json.tagOf(json);
-        BuiltIn.KeptOutcome kept = keys.find(rowKey)
-                .or(() -> LegacyKeys.find(draft, key, delivery))
-                .or(() -> alias.flatMap(this::adopted))
-                .orElse(null);
-        if (kept != null) {
-            JsonMessage first = new JsonMessage(Json.utf8(kept.json()));
-            return textHash.startsWith(kept.text())
-                    ? first
-                    : handlers.attemptForCaller(
-                                    name,
-                                    json,
-                                    () -> HandlerRunner.Ended.done(
-                                            hasValue(name, kept.value()) ? first : keyReused(), null))
-                            .outcome();
+        if (delivery != null && options.oldest() > 0) {
+            keys.noteUnfinished(delivery, options.oldest());
         }
-        if (delivery != null && Restores.mayFormerWorkersRun(draft)) {
-            return Outcomes.BUSY;
+        return options.sharedKey()
+                .flatMap(this::find)
+                .map(kept -> repeat(name, kept, this::ofThisCaller))
+                .or(() -> ownOutcome().map(kept -> repeat(name, kept, hash -> hash)))
+                .or(() -> Optional.ofNullable(delivery).flatMap(this::obstacleTo))
+                .orElseGet(() -> run(name));
+    }
+
+    private Optional<BuiltIn.KeptOutcome> find(String other) {
+        return keys.find(KeptKeys.rowKey(other, null)).or(() -> LegacyKeys.find(draft, other, null));
+    }
+
+    /** What is found under a key or alias that the next repetition may not have is kept under the others too. */
+    private Optional<BuiltIn.KeptOutcome> ownOutcome() {
+        Optional<BuiltIn.KeptOutcome> underKey = keys.find(rowKey).or(() -> LegacyKeys.find(draft, key, delivery));
+        Optional<BuiltIn.KeptOutcome> found = underKey.or(() -> options.alias().flatMap(this::find));
+        if (found.isPresent() && (underKey.isEmpty() || options.sharedKey().isPresent()) && draft.capacity.hasRoom()) {
+            PendingTransaction onlyKeys = new PendingTransaction(state, 0, true);
+            keepUnder(Optional.empty(), found.get(), onlyKeys);
+            draft.commit(new Commit(onlyKeys));
         }
-        if (delivery != null
-                && (keys.has(rowKey)
-                        || keys.mayHaveForgotten(rowKey)
-                        || LegacyKeys.mayHaveForgotten(draft, delivery))) {
-            return Outcomes.rejected(
-                    "This key is the id of an event that its consumer has passed long ago, so the command may have run before. If the event waits again after a restore, check that, and discard it with 'raft failed'");
+        return found;
+    }
+
+    /** The hashes under a shared key include the caller's own key. So any leader refuses it to another caller. */
+    private String ofThisCaller(String hash) {
+        return hash.isEmpty() ? hash : Hashes.of(Json.utf8(hash.substring(0, KEPT_DIGITS) + key));
+    }
+
+    /** @param asKept turns a hash of this command into what would have been kept for it */
+    private JsonMessage repeat(String name, BuiltIn.KeptOutcome kept, UnaryOperator<String> asKept) {
+        JsonMessage first = new JsonMessage(Json.utf8(kept.json()));
+        if (asKept.apply(textHash).startsWith(kept.text())) {
+            return first;
         }
+        return handlers.attemptForCaller(name, json, () -> {
+                    boolean isSame = !kept.value().isEmpty()
+                            && asKept.apply(valueHashOf(name)).startsWith(kept.value());
+                    return HandlerRunner.Ended.done(isSame ? first : keyReused(), null);
+                })
+                .outcome();
+    }
+
+    /** The answer if the id of a delivery, which has no outcome here, must not count as a new key. */
+    private Optional<JsonMessage> obstacleTo(DeliveryKey id) {
+        if (Restores.mayFormerWorkersRun(draft)) {
+            return Optional.of(Outcomes.BUSY);
+        }
+        if (keys.has(rowKey)) {
+            return Optional.of(
+                    Outcomes.rejected(
+                            "This key has been used, so the command may have run before, but its result is no longer kept. If its event waits, discard that with 'raft failed'"));
+        }
+        if (!options.late() && (keys.mayHaveForgotten(rowKey) || LegacyKeys.mayHaveForgotten(draft, id))) {
+            return Optional.of(Outcomes.rejected(
+                    "This key is the id of an event that its consumer has passed long ago, so the command may have run before. If the event waits again after a restore, check that, and discard it with 'raft failed'",
+                    FailureReason.OLD_DELIVERY));
+        }
+        return Optional.empty();
+    }
+
+    private JsonMessage run(String name) {
         if (delivery != null) {
             keys.unpinBefore(delivery);
             keys.thinOutBefore(delivery);
         }
         return conclude(name, handlers.attemptForCaller(name, json, () -> execute(name)));
-    }
-
-    /** The outcome under the alias. It is kept under the key too, since the next repetition may have another alias. */
-    private Optional<BuiltIn.KeptOutcome> adopted(String other) {
-        Optional<BuiltIn.KeptOutcome> found =
-                keys.find(KeptKeys.rowKey(other, null)).or(() -> LegacyKeys.find(draft, other, null));
-        if (found.isPresent() && draft.capacity.hasRoom()) {
-            PendingTransaction onlyKey = new PendingTransaction(state, 0, true);
-            keepUnder(Optional.empty(), found.get(), onlyKey);
-            draft.commit(new Commit(onlyKey));
-        }
-        return found;
     }
 
     /** Whatever a repetition may get past must not look like a final outcome. */
@@ -136,15 +171,13 @@ final class KeyedRun {
                 : Outcomes.rejected("Another command has used the id of this delivery as its key: append a word to it");
     }
 
-    private boolean hasValue(String name, String hash) {
-        Handler<Transaction> handler = state.definition().commands().get(name);
+    /** Empty if this release cannot read the command. */
+    private String valueHashOf(String name) {
+        Handler<Transaction> handler = ClientCommands.handlerOf(name, state.definition());
         try {
-            return handler != null
-                    && !hash.isEmpty()
-                    && hashOf(handler, handler.signature().read(json, Scope.STRICT))
-                            .startsWith(hash);
+            return handler == null ? "" : hashOf(handler, handler.signature().read(json, Scope.STRICT));
         } catch (InvalidValueException anotherCommand) {
-            return false;
+            return "";
         }
     }
 
@@ -159,8 +192,7 @@ final class KeyedRun {
         } catch (RaftException.Rejected rejected) {
             return HandlerRunner.Ended.done(Outcomes.rejected(rejected), null);
         }
-        Handler<Transaction> handler =
-                Objects.requireNonNull(state.definition().commands().get(name));
+        Handler<Transaction> handler = Objects.requireNonNull(ClientCommands.handlerOf(name, state.definition()));
         Object command = handler.signature().read(json, state.binding().stored());
         valueHash = hashOf(handler, command);
         return handlers.command(handler, command, this);
@@ -181,16 +213,36 @@ final class KeyedRun {
             throw new IllegalArgumentException(
                     "The result of a command with an idempotency key may take " + MAX_OUTCOME_BYTES + " bytes");
         }
+        Optional<String> alias = options.alias().filter(other -> !options.keepsOneKey() && !other.equals(key));
         keepUnder(alias, new BuiltIn.KeptOutcome(valueHash, textHash, outcome.json()), tx);
     }
 
-    private void keepUnder(Optional<String> second, BuiltIn.KeptOutcome kept, PendingTransaction tx) {
-        if (draft.version < LibraryFeature.COMPACT_KEYS.version()) {
-            LegacyKeys.keep(key, delivery, kept, tx);
-            second.ifPresent(other -> LegacyKeys.keep(other, null, kept, tx));
-        } else {
-            keys.keep(rowKey, delivery, kept, tx);
-            second.ifPresent(other -> keys.keepAlias(other, rowKey, tx));
+    private void keepUnder(Optional<String> alias, BuiltIn.KeptOutcome kept, PendingTransaction tx) {
+        options.sharedKey()
+                .ifPresent(shared -> store(
+                        shared,
+                        null,
+                        new BuiltIn.KeptOutcome(ofThisCaller(kept.value()), ofThisCaller(kept.text()), kept.json()),
+                        tx));
+        if (options.sharedKey().isEmpty() || !options.keepsOneKey()) {
+            store(key, delivery, kept, tx);
         }
+        if (hasCompactKeys()) {
+            alias.ifPresent(other -> keys.keepAlias(other, rowKey, tx));
+        } else {
+            alias.ifPresent(other -> store(other, null, kept, tx));
+        }
+    }
+
+    private void store(String under, @Nullable DeliveryKey id, BuiltIn.KeptOutcome kept, PendingTransaction tx) {
+        if (hasCompactKeys()) {
+            keys.keep(under.equals(key) ? rowKey : KeptKeys.rowKey(under, id), id, kept, tx);
+        } else {
+            LegacyKeys.keep(under, id, kept, tx);
+        }
+    }
+
+    private boolean hasCompactKeys() {
+        return draft.version >= LibraryFeature.COMPACT_KEYS.version();
     }
 }

@@ -2,6 +2,7 @@ package io.github.reactiveraft.tables.internal.machine;
 
 import io.github.reactiveraft.tables.Range;
 import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
+import io.github.reactiveraft.tables.internal.protocol.DeliveryKey;
 import io.github.reactiveraft.tables.internal.schema.OwnTables;
 import java.time.Duration;
 import java.util.Optional;
@@ -16,13 +17,13 @@ final class LegacyKeys {
 
     private LegacyKeys() {}
 
-    static Optional<BuiltIn.KeptOutcome> find(Draft draft, String key, BuiltIn.@Nullable DeliveryKey delivery) {
+    static Optional<BuiltIn.KeptOutcome> find(Draft draft, String key, @Nullable DeliveryKey delivery) {
         return draft.get(OwnTables.OUTCOMES, key)
                 .or(() -> Optional.ofNullable(delivery).flatMap(id -> draft.get(OwnTables.DELIVERED, id)));
     }
 
     /** Whether the outcome of a key may have been dropped. */
-    static boolean mayHaveForgotten(Draft draft, BuiltIn.DeliveryKey key) {
+    static boolean mayHaveForgotten(Draft draft, DeliveryKey key) {
         return new StateView(draft.state, true)
                 .scan(
                         OwnTables.DELIVERED,
@@ -31,8 +32,7 @@ final class LegacyKeys {
                 .isPresent();
     }
 
-    static void keep(
-            String key, BuiltIn.@Nullable DeliveryKey delivery, BuiltIn.KeptOutcome outcome, PendingTransaction tx) {
+    static void keep(String key, @Nullable DeliveryKey delivery, BuiltIn.KeptOutcome outcome, PendingTransaction tx) {
         tx.put(
                 OwnTables.OUTCOMES,
                 key,

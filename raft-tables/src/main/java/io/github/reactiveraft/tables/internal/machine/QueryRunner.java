@@ -1,6 +1,7 @@
 package io.github.reactiveraft.tables.internal.machine;
 
 import io.github.reactiveraft.api.internal.FailureReason;
+import io.github.reactiveraft.api.session.LibraryFeature;
 import io.github.reactiveraft.tables.Range;
 import io.github.reactiveraft.tables.Refusal;
 import io.github.reactiveraft.tables.Row;
@@ -42,6 +43,7 @@ final class QueryRunner {
             BuiltIn.GetRows.class,
             BuiltIn.GetStatus.class,
             BuiltIn.GetBacklog.class,
+            BuiltIn.GetWaiting.class,
             BuiltIn.GetFailed.class,
             BuiltIn.GetShard.class,
             BuiltIn.GetCaptured.class);
@@ -93,6 +95,8 @@ final class QueryRunner {
                 return rows(asked);
             } else if (query instanceof BuiltIn.GetBacklog asked) {
                 return result(status.backlog(asked.consumer()));
+            } else if (query instanceof BuiltIn.GetWaiting asked) {
+                return waiting(asked);
             }
             state.definition().requireOwnShard(query);
             return run(query);
@@ -101,6 +105,15 @@ final class QueryRunner {
         } catch (StackOverflowError | LinkageError inConstructor) {
             return Outcomes.rejected("The query cannot be read: " + inConstructor);
         }
+    }
+
+    private JsonMessage waiting(BuiltIn.GetWaiting asked) {
+        int needed = LibraryFeature.WIDE_DELIVERY_WINDOW.version();
+        if (status.version() < needed) {
+            return Outcomes.rejected(Outcomes.belowLevel(needed));
+        }
+        BuiltIn.WaitingPage page = ConsumerCommands.waiting(asked, state);
+        return page == null ? HandlerRunner.NO_RESULT : result(page);
     }
 
     private Signature signature(String name) {

@@ -38,7 +38,8 @@ record ServiceStatus(ServiceState state, int version, Supplier<String> whyComman
                 state.position().index(),
                 size(outbox.table()),
                 isLeased,
-                version >= LibraryFeature.PARALLEL_EFFECTS.version());
+                version >= LibraryFeature.PARALLEL_EFFECTS.version(),
+                version >= LibraryFeature.WIDE_DELIVERY_WINDOW.version());
     }
 
     private long size(Table<?, ?> table) {

@@ -26,7 +26,8 @@ public final class BuiltIn {
 
     /**
      * A worker gets no event that is so many or more after the oldest one that waits. Other services rely on this
-     * number when they forget the keys of deliveries, so it never grows.
+     * number when they forget the keys of deliveries, so it never grows. A worker that goes beyond it, with
+     * {@link GetWaiting}, sends {@link KeyOptions#oldest} instead.
      */
     public static final int DELIVERY_WINDOW = 10_000;
 
@@ -103,6 +104,24 @@ public final class BuiltIn {
     public record Settle(String consumer, long lease, List<Long> done, long after, int limit, boolean release)
             implements Command<Batch> {}
 
+    /** Asks for further events, however far they are from the oldest one. Null if the lease is no longer held. */
+    @StoredAs("raft-waiting")
+    public record GetWaiting(String consumer, long lease, long after, int limit, List<Long> again)
+            implements Query<WaitingPage> {}
+
+    /**
+     * The answer to {@link GetWaiting}.
+     *
+     * @param oldest the number of the first event that waits, or of the next one
+     * @param again the first of the events that were asked for by their numbers
+     * @param events those that follow {@code after}
+     */
+    public record WaitingPage(long oldest, List<Waiting> again, List<Waiting> events) {}
+
+    /** Does nothing. Under an idempotency key, it records to which shard the command with that key goes. */
+    @StoredAs("raft-target")
+    public record Target(int shard) implements Command<Void> {}
+
     /** Reports that the worker with the lease cannot process an event. */
     @StoredAs("raft-report")
     public record Report(String consumer, long lease, long number, String cause) implements Command<Void> {}
@@ -154,14 +173,6 @@ public final class BuiltIn {
      * @param json of its outcome
      */
     public record KeptOutcome(String value, String text, String json) {}
-
-    /**
-     * An idempotency key that begins with the id of a delivery.
-     *
-     * @param source the consumer, and the log that has emitted the event
-     * @param number that of the event
-     */
-    public record DeliveryKey(String source, long number, String key) {}
 
     /** Holds back all commands and timers for {@link #HOLD} at most, and answers with its index. */
     @StoredAs("raft-hold")
@@ -255,11 +266,13 @@ public final class BuiltIn {
      * @param topic of the consumer's events
      * @param index of the latest command
      * @param canSettle whether the cluster takes a {@link Settle}
+     * @param canPassWindow whether it answers {@link GetWaiting}
      */
     public record Backlog(
             String topic,
             long index,
             long waiting,
             boolean leased,
-            @Default("false") boolean canSettle) {}
+            @Default("false") boolean canSettle,
+            @Default("false") boolean canPassWindow) {}
 }

@@ -6,32 +6,36 @@ import io.github.reactiveraft.tables.internal.json.JsonType;
 import io.github.reactiveraft.tables.internal.json.RawJson;
 import io.github.reactiveraft.tables.internal.json.Scope;
 import io.github.reactiveraft.tables.internal.json.TypeMapper;
-import java.util.Map;
+import java.util.Arrays;
+import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A command and its idempotency key, if it has one: <code>{"raft-once":{"key":"k","command":{"Pay":{...}}}}</code>.
  *
  * @param command the JSON of the command itself
- * @param alias a second key under which the outcome is found and kept
  */
 @SuppressWarnings("ArrayRecordComponent") // It is never compared.
-public record KeyedCommand(
-        @Nullable String key, byte[] command, @Nullable String alias) {
+public record KeyedCommand(@Nullable String key, byte[] command, KeyOptions options) {
 
     public static final int MAX_KEY_LENGTH = 255;
 
     private static final String NAME = "raft-once";
     private static final JsonType TEXT = TypeMapper.of(String.class);
+    private static final JsonType OPTIONS = TypeMapper.of(KeyOptions.class);
 
     /** Throws {@link InvalidValueException} for a key that is empty or too long. */
     public KeyedCommand {
         checkLength(key);
-        checkLength(alias);
+        options.alias().ifPresent(KeyedCommand::checkLength);
+        options.sharedKey().ifPresent(KeyedCommand::checkLength);
+        if (options.sharedKey().filter(shared -> shared.equals(key)).isPresent()) {
+            throw new InvalidValueException("The shared key must differ from the key");
+        }
     }
 
     public KeyedCommand(@Nullable String key, byte[] command) {
-        this(key, command, null);
+        this(key, command, KeyOptions.NONE);
     }
 
     private static void checkLength(@Nullable String key) {
@@ -52,15 +56,17 @@ public record KeyedCommand(
             Json.closeTagged(in);
             return true;
         });
-        Map<String, byte[]> fields = RawJson.fields(RawJson.fields(message).getOrDefault(NAME, new byte[0]));
-        byte[] key = fields.get("key");
-        byte[] command = fields.get("command");
-        byte[] alias = fields.get("alias");
-        if (key == null || command == null || fields.size() > (alias == null ? 2 : 3)) {
-            throw new InvalidValueException(
-                    NAME + " takes the fields 'key', 'command' and perhaps 'alias', and no others");
+        SortedMap<String, byte[]> fields =
+                RawJson.fields(RawJson.fields(message).getOrDefault(NAME, new byte[0]));
+        byte[] key = fields.remove("key");
+        byte[] command = fields.remove("command");
+        if (key == null || command == null) {
+            throw new InvalidValueException(NAME + " needs the fields 'key' and 'command'");
         }
-        return new KeyedCommand((String) TEXT.decode(key), command, alias == null ? null : (String) TEXT.decode(alias));
+        return new KeyedCommand(
+                (String) TEXT.decode(key),
+                command,
+                fields.isEmpty() ? KeyOptions.NONE : (KeyOptions) OPTIONS.decode(RawJson.object(fields), Scope.STRICT));
     }
 
     public static boolean hasKey(byte[] message) {
@@ -74,11 +80,18 @@ public record KeyedCommand(
                         : Json.concat(
                                 Json.utf8("{\"" + NAME + "\":{\"key\":"),
                                 TEXT.encode(key, Scope.LENIENT),
-                                alias == null
-                                        ? new byte[0]
-                                        : Json.concat(Json.utf8(",\"alias\":"), TEXT.encode(alias, Scope.LENIENT)),
+                                optionFields(),
                                 Json.utf8(",\"command\":"),
                                 command,
                                 Json.utf8("}}")));
+    }
+
+    /** Those that are set, each after a comma. */
+    private byte[] optionFields() {
+        if (options.equals(KeyOptions.NONE)) {
+            return new byte[0];
+        }
+        byte[] object = OPTIONS.encode(options, Scope.LENIENT);
+        return Json.concat(Json.utf8(","), Arrays.copyOfRange(object, 1, object.length - 1));
     }
 }

@@ -55,8 +55,10 @@ public final class Outcomes {
         return rejected(String.valueOf(failure.getMessage()), FailureReason.of(failure));
     }
 
-    /** Clients in other languages expect one field, so the reason is added only if the words suggest another one. */
-    private static JsonMessage rejected(String why, FailureReason reason) {
+    /**
+     * Likewise. Clients in other languages expect one field, so the reason is added only if the words suggest another.
+     */
+    public static JsonMessage rejected(String why, FailureReason reason) {
         String more = ReleasedTexts.reasonOf("", why) == reason ? "" : ",\"reason\":\"" + reason + "\"";
         return new JsonMessage(
                 Json.tagged("rejected", Json.concat(Json.write(out -> out.writeString(why)), Json.utf8(more))));
@@ -65,6 +67,11 @@ public final class Outcomes {
     /** The rejection of a request that may be sent again after an upgrade. */
     public static RaftException.Rejected notYet(FailureReason reason, @Nullable String why) {
         return reason.attachTo(new RaftException.NewerVersion(why + ReleasedTexts.NOT_YET));
+    }
+
+    /** The rejection of a request that needs this feature level. */
+    public static RaftException.Rejected belowLevel(int level) {
+        return notYet(FailureReason.FEATURE_LEVEL_TOO_LOW, "The cluster is not at feature level " + level);
     }
 
     /** A {@link RaftException.NewerVersion} crosses the network as a plain rejection, and gets its class back here. */

@@ -116,7 +116,7 @@ public final class Binding {
             boolean isDefault = name.endsWith(Elements.DEFAULT);
             String owner = isDefault ? fieldOf(name) : Elements.owner(name);
             if (own != null && !own.equals(theirs)) {
-                conflicts.add(name + " is " + theirs + " in the cluster, but " + own + " here");
+                conflicts.add(name + " is " + theirs + " in the cluster, but " + own + " here" + howToFree(name));
             } else if (own == null && isDefault && definition.all().containsKey(owner)) {
                 conflicts.add(owner + " may be missing in stored data, so it must stay optional or keep its @Default");
             } else if (own == null
@@ -132,7 +132,8 @@ public final class Binding {
             } else if ((scope.hides(name) || (!schema.isStored(name) && schema.isStored(Elements.owner(name))))
                     && Elements.isField(name, own)
                     && !definition.all().containsKey(name + Elements.DEFAULT)) {
-                conflicts.add(name + " is new, so stored data lacks it (make it an Optional, or give it a @Default)");
+                conflicts.add(name + " is new, so stored data lacks it (make it an Optional, or give it a @Default)"
+                        + howToFree(Elements.owner(name)));
             }
         });
         definition.required().stream()
@@ -140,6 +141,20 @@ public final class Binding {
                 .forEach(name -> conflicts.add("the data or the log is from before the feature " + name
                         + " (run a release that still has its code, until 'raft service' shows nothing pending)"));
         return conflicts;
+    }
+
+    /** Empty unless only a release that is not in force needs the element. */
+    private String howToFree(String name) {
+        TypeUses uses = new TypeUses(schema.stored());
+        List<String> users = schema.stored().keySet().stream()
+                .filter(other ->
+                        Definition.isDeclared(other) && uses.of(List.of(other)).contains(name))
+                .toList();
+        return schema.has(name) || users.stream().anyMatch(schema::has)
+                ? ""
+                : " (if the release that added it will never run again, delete "
+                        + (users.isEmpty() ? List.of(name) : users)
+                        + " and their data with 'raft service --unsafe-drop', while the former release runs)";
     }
 
     public Definition definition() {
@@ -185,6 +200,15 @@ public final class Binding {
         return schema.isStored(element)
                 && !schema.has(element)
                 && !definition.all().containsKey(element);
+    }
+
+    /** The schema without an element that is {@link #isLeftOver left over}; empty if that cannot be dropped. */
+    public Optional<Schema> without(String element) {
+        // Rows may depend on what a feature, a migration or an index has done.
+        return !isLeftOver(element) || element.startsWith("feature ") || element.startsWith("unique ")
+                ? Optional.empty()
+                : Optional.of(schema.withoutAddition(element, definition.all().keySet()))
+                        .filter(rest -> !rest.isStored(element));
     }
 
     /** This release's quota and retention, if they are not in force. */

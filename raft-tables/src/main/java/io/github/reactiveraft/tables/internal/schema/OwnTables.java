@@ -2,6 +2,7 @@ package io.github.reactiveraft.tables.internal.schema;
 
 import io.github.reactiveraft.tables.Table;
 import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
+import io.github.reactiveraft.tables.internal.protocol.DeliveryKey;
 import java.util.List;
 
 /** The tables that the framework keeps in every service. */
@@ -22,8 +23,8 @@ public final class OwnTables {
             Table.of("raft-outcomes", String.class, BuiltIn.KeptOutcome.class);
 
     /** The outcomes for the ids of events that may still be delivered again. Likewise up to command version 2. */
-    public static final Table<BuiltIn.DeliveryKey, BuiltIn.KeptOutcome> DELIVERED =
-            Table.of("raft-delivered", BuiltIn.DeliveryKey.class, BuiltIn.KeptOutcome.class);
+    public static final Table<DeliveryKey, BuiltIn.KeptOutcome> DELIVERED =
+            Table.of("raft-delivered", DeliveryKey.class, BuiltIn.KeptOutcome.class);
 
     // The rows of the following are plain bytes, and no JSON.
 

@@ -2,6 +2,7 @@ package io.github.reactiveraft.tables.internal.schema;
 
 import io.github.reactiveraft.tables.internal.json.Elements;
 import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -113,11 +114,21 @@ public record Schema(
         return !has(element) && isStored(element) && revocable.orElse(Set.of()).contains(element);
     }
 
-    /** A table takes its unique indexes with it. */
-    public Schema withoutAddition(String name) {
+    /**
+     * Without an addition, unless something else needs it. A table takes its unique indexes with it, and each element
+     * the types that nothing uses any more.
+     *
+     * @param kept elements that stay in any case
+     */
+    Schema withoutAddition(String name, Set<String> kept) {
+        Map<String, String> stored = stored();
+        String indexes = tableOf(name).map(table -> "unique " + table + "(").orElse(null);
+        List<String> staying = stored.keySet().stream()
+                .filter(other -> has(other) || kept.contains(other) || Definition.isDeclared(other))
+                .filter(other -> !other.equals(name) && (indexes == null || !other.startsWith(indexes)))
+                .toList();
         Map<String, String> added = new TreeMap<>(additions.orElse(Map.of()));
-        added.remove(name);
-        tableOf(name).ifPresent(table -> added.keySet().removeIf(other -> other.startsWith("unique " + table + "(")));
+        added.keySet().retainAll(new TypeUses(stored).of(staying));
         return new Schema(revision, elements, retired, quota, Optional.of(added), revocable, keyRetentionMillis);
     }
 

@@ -27,6 +27,8 @@ public final class Sharding {
     /** 0 unless shards are declared. */
     private int declaredCount;
 
+    private boolean keysHoldAcrossShards;
+
     private record KeyField(Class<?> type, String field) {}
 
     public void declareCount(int count) {
@@ -34,6 +36,14 @@ public final class Sharding {
             throw new IllegalArgumentException("shards takes 1 to " + GroupSpec.MAX_SHARDS + ", but is " + count);
         }
         declaredCount = count;
+    }
+
+    public void declareKeysAcrossShards(boolean hold) {
+        keysHoldAcrossShards = hold;
+    }
+
+    public boolean keysHoldAcrossShards() {
+        return keysHoldAcrossShards;
     }
 
     public void declareKey(Class<?> type, String field) {
@@ -61,6 +71,7 @@ public final class Sharding {
         List<Class<?>> queries = types(declared.queries);
         Sharding built = new Sharding();
         built.declaredCount = declaredCount;
+        built.keysHoldAcrossShards = keysHoldAcrossShards;
         built.merges.putAll(merges);
         for (KeyField key : keyFields) {
             List<Class<?>> requests = Stream.concat(commands.stream(), queries.stream())

@@ -69,7 +69,11 @@ final class OrderClients {
     Flux<?> load() {
         return Flux.interval(Duration.ofMillis(60), world)
                 .onBackpressureDrop()
-                .flatMap(tick -> order(any(), random.nextInt(ACCOUNTS)).onErrorComplete(OrderClients::mayPass), 8);
+                .flatMap(tick -> order(any(), skewedAccount()).onErrorComplete(OrderClients::mayPass), 8);
+    }
+
+    private int skewedAccount() {
+        return random.nextInt(3) == 0 ? 0 : random.nextInt(ACCOUNTS);
     }
 
     private Mono<Long> order(ServiceClient client, int account) {
@@ -87,11 +91,14 @@ final class OrderClients {
         return failure instanceof RaftException || failure instanceof Refusal;
     }
 
-    /** Two workers run effects in parallel, and one does not. Never ends. */
+    /** Two workers run effects in parallel, and one does not. One hands over again and again. Never ends. */
     Mono<Void> work() {
         return Mono.when(
                 clients.get(0).consume(Orders.PAYMENTS, 4, Orders.Charge::account, this::charge),
-                clients.get(1).consume(Orders.PAYMENTS, 16, Orders.Charge::account, this::charge),
+                Mono.defer(() -> clients.get(1)
+                                .consume(Orders.PAYMENTS.orderedBy("account"), 16, this::charge)
+                                .take(Duration.ofMillis(random.nextLong(500, 10_000)), world))
+                        .repeat(),
                 clients.get(2).consume(Orders.PAYMENTS, this::charge));
     }
 

@@ -1,0 +1,27 @@
+package io.github.reactiveraft.tables.internal.client;
+
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Mono;
+import reactor.util.context.ContextView;
+
+/** The first subscription chooses what all subscribe to, so that the result still stands for one command. */
+final class DeferOnce<R> implements Function<ContextView, Mono<R>> {
+
+    private final Function<ContextView, Mono<R>> choice;
+    private @Nullable Mono<R> chosen;
+
+    private DeferOnce(Function<ContextView, Mono<R>> choice) {
+        this.choice = choice;
+    }
+
+    static <R> Mono<R> of(Function<ContextView, Mono<R>> choice) {
+        return Mono.deferContextual(new DeferOnce<>(choice));
+    }
+
+    @Override
+    public synchronized Mono<R> apply(ContextView context) {
+        chosen = chosen == null ? choice.apply(context) : chosen;
+        return chosen;
+    }
+}

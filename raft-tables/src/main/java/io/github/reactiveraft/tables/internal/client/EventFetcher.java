@@ -1,0 +1,59 @@
+package io.github.reactiveraft.tables.internal.client;
+
+import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.ReadMode;
+import io.github.reactiveraft.tables.Refusal;
+import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
+import java.util.List;
+import reactor.core.Exceptions;
+import reactor.core.publisher.Mono;
+import reactor.util.function.Tuple2;
+
+/** Acknowledges events in any order and fetches further ones, under one lease. One exchange runs at a time. */
+final class EventFetcher {
+
+    private final ConsumerWorker<?> worker;
+    private final ConsumerLease lease;
+    private final boolean passesWindow;
+
+    /** @param passesWindow whether it fetches events however far they are from the oldest one */
+    EventFetcher(ConsumerWorker<?> worker, ConsumerLease lease, boolean passesWindow) {
+        this.worker = worker;
+        this.lease = lease;
+        this.passesWindow = passesWindow;
+    }
+
+    /**
+     * Renews the lease, and is empty if that is lost. The oldest number in the answer is 0 if it was not asked for.
+     *
+     * @param again the numbers of events that it has fetched before
+     */
+    Mono<BuiltIn.WaitingPage> exchange(List<Long> done, long after, int limit, List<Long> again) {
+        boolean reads = passesWindow && (limit > 0 || !again.isEmpty());
+        Mono<BuiltIn.WaitingPage> settled = settle(done, after, reads ? 0 : limit, false)
+                .map(next -> new BuiltIn.WaitingPage(0, List.of(), next.events()));
+        // By a query, because a long backlog is read again under each lease, and must not pass through the log.
+        BuiltIn.GetWaiting query = new BuiltIn.GetWaiting(worker.consumer.name(), lease.number, after, limit, again);
+        return lease.renewing(
+                        reads
+                                ? Mono.zipDelayError(settled, worker.calls.read(query, ReadMode.LINEARIZABLE))
+                                        .onErrorMap(
+                                                Exceptions::isMultiple,
+                                                both -> Exceptions.unwrapMultiple(both)
+                                                        .get(0))
+                                        .map(Tuple2::getT2)
+                                : settled)
+                .doOnError(EventFetcher::mayBeTooLarge, tooLarge -> worker.maxPageEvents = ConsumerWorker.PAGE_EVENTS);
+    }
+
+    private static boolean mayBeTooLarge(Throwable failure) {
+        return failure instanceof RaftException.ResultLost
+                || failure instanceof RaftException.Rejected
+                || failure instanceof Refusal;
+    }
+
+    Mono<BuiltIn.Batch> settle(List<Long> done, long after, int limit, boolean isRelease) {
+        return worker.calls.submit(
+                new BuiltIn.Settle(worker.consumer.name(), lease.number, done, after, limit, isRelease));
+    }
+}

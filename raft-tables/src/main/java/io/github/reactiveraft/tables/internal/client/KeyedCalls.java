@@ -1,0 +1,43 @@
+package io.github.reactiveraft.tables.internal.client;
+
+import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.internal.FailureReason;
+import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
+import io.github.reactiveraft.tables.internal.protocol.DeliveryKey;
+import io.github.reactiveraft.tables.internal.protocol.KeyOptions;
+import java.util.function.Function;
+import reactor.core.publisher.Mono;
+
+/** Tells the leader whether a command whose key may contain the id of a delivery is a part of that delivery. */
+final class KeyedCalls {
+
+    private KeyedCalls() {}
+
+    /** @param send submits the command anew, with its key and the given options */
+    static <R> Mono<R> submit(String key, KeyOptions options, Function<KeyOptions, Mono<R>> send) {
+        Mono<R> plain = send.apply(options);
+        return DeferOnce.of(context -> {
+            EffectContext effect = context.getOrDefault(EffectContext.class, null);
+            DeliveryKey id = effect == null ? null : effect.ownIdIn(key);
+            if (effect == null || id == null) {
+                return plain.onErrorResume(
+                        FailureReason.OLD_DELIVERY::isReasonOf,
+                        old -> send.apply(options.asLate()).onErrorMap(KeyOptions::areTooNew, tooNew -> old));
+            }
+            return effect.oldest() == 0
+                    ? plain
+                    : send.apply(options.withOldest(effect.oldest()))
+                            .onErrorResume(
+                                    KeyOptions::areTooNew,
+                                    tooNew -> id.number() - effect.oldest() < BuiltIn.DELIVERY_WINDOW
+                                            ? plain
+                                            : Mono.error(beyondWindow()));
+        });
+    }
+
+    /** Such a group would forget the keys of the events that this one has overtaken. */
+    private static RaftException beyondWindow() {
+        return new RaftException.NewerVersion("This event has overtaken an unfinished one by " + BuiltIn.DELIVERY_WINDOW
+                + " or more, so its command waits for that one, or until the receiving group is at feature level 4");
+    }
+}

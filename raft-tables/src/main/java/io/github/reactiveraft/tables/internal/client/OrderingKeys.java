@@ -1,0 +1,45 @@
+package io.github.reactiveraft.tables.internal.client;
+
+import io.github.reactiveraft.tables.internal.json.InvalidValueException;
+import io.github.reactiveraft.tables.internal.json.Json;
+import io.github.reactiveraft.tables.internal.json.OrderingKey;
+import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Makes the functions that give the ordering key of an event. They throw if it has none. */
+final class OrderingKeys {
+
+    private OrderingKeys() {}
+
+    /** @param function the application's; null if the consumer declares its key */
+    static <E> Function<BuiltIn.Waiting, Object> of(
+            ConsumerWorker<E> worker, @Nullable Function<? super E, ?> function) {
+        if (function != null) {
+            return event ->
+                    byValue(() -> function.apply(worker.deliveryOf(event).event()));
+        }
+        String field = worker.consumer.orderingKey().orElseThrow();
+        OrderingKey declared = new OrderingKey(worker.consumer.eventType(), field);
+        return event -> declared.of(Json.utf8(event.json()))
+                .orElseThrow(() -> new InvalidValueException("the event has no field '" + field + "'"));
+    }
+
+    /** @param key decodes the event anew in each call */
+    private static Object byValue(Supplier<@Nullable Object> key) {
+        Object first = comparable(key.get());
+        Object again = comparable(key.get());
+        if (!first.equals(again) || first.hashCode() != again.hashCode()) {
+            throw new IllegalArgumentException(
+                    "The ordering keys of two equal events differ, so their order would be lost. Return a value such as a text, a number or a record of those, and no array");
+        }
+        return first;
+    }
+
+    private static Object comparable(@Nullable Object key) {
+        return Optional.ofNullable(key instanceof byte[] bytes ? ByteBuffer.wrap(bytes) : key);
+    }
+}

@@ -1,0 +1,28 @@
+package io.github.reactiveraft.tables.internal.protocol;
+
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An idempotency key that contains the id of a delivery.
+ *
+ * @param source the consumer, and the log that has emitted the event
+ * @param number that of the event
+ */
+public record DeliveryKey(String source, long number, String key) {
+
+    /** The consumer and the source; the length of the number; the index; the number, and whatever is appended. */
+    private static final Pattern ID =
+            Pattern.compile("(?s)([\\p{L}\\p{N}_$-]+?-1\\d{16})(0[1-9]|1[0-8])-\\d{1,18}-(\\d+).*");
+
+    /** Null for any other key. */
+    public static @Nullable DeliveryKey parse(String key) {
+        Matcher id = ID.matcher(key);
+        if (!id.matches() || id.group(3).length() < Integer.parseInt(id.group(2))) {
+            return null;
+        }
+        return new DeliveryKey(
+                id.group(1), Long.parseLong(id.group(3).substring(0, Integer.parseInt(id.group(2)))), key);
+    }
+}

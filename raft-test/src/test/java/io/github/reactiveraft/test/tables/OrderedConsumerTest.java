@@ -1,0 +1,214 @@
+package io.github.reactiveraft.test.tables;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.tables.Command;
+import io.github.reactiveraft.tables.Delivery;
+import io.github.reactiveraft.tables.DurableConsumer;
+import io.github.reactiveraft.tables.Service;
+import io.github.reactiveraft.tables.ServiceClient;
+import io.github.reactiveraft.tables.Table;
+import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
+import io.github.reactiveraft.test.HostCluster;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import reactor.core.publisher.Mono;
+import reactor.test.StepVerifier;
+
+/** A consumer that declares its ordering key. */
+@Tag("slow")
+class OrderedConsumerTest {
+
+    record Charge(String merchant, int number, String note) {}
+
+    record Emit(String merchant, int count, int noteLength) implements Command<Void> {}
+
+    record Sales(int second) implements Command<Void> {}
+
+    record Credit(String merchant) implements Command<Integer> {}
+
+    private static final DurableConsumer<Charge> PAYMENTS =
+            DurableConsumer.of("payments", Charge.class).orderedBy("merchant");
+    private static final Table<String, Integer> CREDITS = Table.of("credits", String.class, Integer.class);
+    private static final Duration RETENTION = Duration.ofSeconds(5);
+    private static final Service SHOP = Service.named("shop")
+            .consumer(PAYMENTS)
+            .voidCommand(
+                    Emit.class,
+                    (emit, tx) -> IntStream.range(0, emit.count())
+                            .forEach(n -> tx.emit(new Charge(emit.merchant(), n, "x".repeat(emit.noteLength())))))
+            .voidCommand(
+                    Sales.class,
+                    (sales, tx) ->
+                            IntStream.range(0, 100).forEach(n -> tx.emit(new Charge("small " + n, sales.second(), ""))))
+            .build();
+    private static final Service BANK = Service.named("bank")
+            .table(CREDITS)
+            .idempotencyKeyRetention(RETENTION)
+            .command(
+                    Credit.class,
+                    (credit, tx) -> tx.put(
+                            CREDITS,
+                            credit.merchant(),
+                            tx.get(CREDITS, credit.merchant()).orElse(0) + 1))
+            .build();
+
+    private final HostCluster hosts = HostCluster.simulated(
+            Map.of("shop", SHOP::machineFor, "bank", BANK::machineFor),
+            spec -> spec.seed(1).nodes(1));
+    private final ServiceClient shop = start(SHOP);
+    private final ServiceClient bank = start(BANK);
+    private final List<Charge> paid = new ArrayList<>();
+    private boolean isBlocked = true;
+
+    private ServiceClient start(Service service) {
+        hosts.createGroup(service.groupSpec().withReplicas(1)).block();
+        return service.client(hosts.backgroundClient(), service.name(), hosts.scheduler());
+    }
+
+    private void emit(String merchant, int count, int noteLength) {
+        hosts.drive(shop.submit(new Emit(merchant, count, noteLength))).block();
+    }
+
+    private Mono<Void> pay(Delivery<Charge> delivery) {
+        return isBlocked && delivery.event().merchant().equals("blocked")
+                ? Mono.error(new IllegalStateException("The account is blocked"))
+                : Mono.fromRunnable(() -> paid.add(delivery.event()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {10, 2_000})
+    void keyWithTenThousandWaitingEventsLeavesTheOthersTheirRate(int noteLength) {
+        emit("large", 10_500, noteLength);
+        shop.consume(
+                        PAYMENTS,
+                        64,
+                        delivery -> Mono.delay(Duration.ofMillis(300), hosts.scheduler())
+                                .then(pay(delivery)))
+                .subscribe();
+
+        for (int second = 0; second < 20; second++) {
+            shop.submit(new Sales(second)).subscribe();
+            hosts.advance(Duration.ofSeconds(1));
+        }
+
+        assertThat(paid)
+                .filteredOn(charge -> charge.merchant().startsWith("small"))
+                .hasSizeGreaterThan(1_900);
+    }
+
+    @Test
+    void backlogOfAKeyThatExceedsTheWorkersMemoryComesInItsOrder() {
+        emit("blocked", 2_500, 10_000);
+        emit("other", 2_500, 1);
+        shop.consume(PAYMENTS, 8, this::pay).subscribe();
+        hosts.advance(Duration.ofSeconds(10));
+        assertThat(paid).hasSize(2_500);
+
+        paid.clear();
+        isBlocked = false;
+        hosts.advance(Duration.ofSeconds(20));
+
+        assertThat(paid.stream().map(Charge::number).toList())
+                .isEqualTo(IntStream.range(0, 2_500).boxed().toList());
+    }
+
+    /** The first event is credited, and then fails for longer than the bank keeps a key. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void keyOfAnUnfinishedEventStaysPinnedInAnotherGroup(boolean leavesTheChain) {
+        emit("blocked", 1, 0);
+        emit("noise", BuiltIn.DELIVERY_WINDOW + 10, 0);
+        emit("late", 2, 0);
+        List<Integer> credits = new ArrayList<>();
+        shop.consume(PAYMENTS, 8, delivery -> {
+                    String merchant = delivery.event().merchant();
+                    Mono<Integer> credit = bank.submit(new Credit(merchant), delivery.id());
+                    if (merchant.equals("late") && delivery.event().number() == 1) {
+                        // A callback, which says nothing about the oldest event.
+                        return Mono.fromFuture(credit.toFuture());
+                    }
+                    return merchant.equals("noise")
+                            ? Mono.empty()
+                            : (leavesTheChain
+                                            ? Mono.fromFuture(shop.partOf(delivery, credit)
+                                                    .toFuture())
+                                            : credit)
+                                    .doOnNext(count -> credits.add(merchant.equals("blocked") ? count : 1))
+                                    .then(pay(delivery));
+                })
+                .subscribe();
+        hosts.advance(RETENTION.multipliedBy(5));
+        assertThat(paid).map(Charge::merchant).containsExactly("late");
+
+        isBlocked = false;
+        hosts.advance(Duration.ofSeconds(15));
+
+        assertThat(paid).map(Charge::merchant).containsExactly("late", "blocked");
+        assertThat(credits).containsOnly(1);
+    }
+
+    @Test
+    void pinnedKeysExpireOnceTheirEventsAreFinished() {
+        List<Delivery<Charge>> seen = new ArrayList<>();
+        shop.consume(
+                        PAYMENTS,
+                        8,
+                        delivery -> bank.submit(new Credit("a"), delivery.id()).doFirst(() -> seen.add(delivery)))
+                .subscribe();
+        for (int round = 0; round < 2; round++) {
+            emit("a", 1, 0);
+            hosts.advance(RETENTION.multipliedBy(2));
+        }
+        Delivery<Charge> first = seen.get(0);
+        Supplier<Mono<Integer>> again = () -> bank.submit(new Credit("a"), first.id());
+
+        StepVerifier.create(hosts.drive(shop.partOf(first, again.get())))
+                .verifyErrorMatches(failure -> failure instanceof RaftException.Rejected
+                        && String.valueOf(failure.getMessage()).contains("long ago"));
+        StepVerifier.create(hosts.drive(again.get().concatWith(again.get())))
+                .expectNext(3, 3)
+                .verifyComplete();
+    }
+
+    @Test
+    void lateCallbackIsBookedAlsoWithinTheEffectOfAnotherEvent() {
+        List<String> ids = new ArrayList<>();
+        List<Integer> settled = new ArrayList<>();
+        shop.consume(
+                        PAYMENTS,
+                        8,
+                        delivery -> delivery.event().merchant().equals("report")
+                                ? bank.submit(new Credit("settled"), ids.get(0) + "-settled")
+                                        .doOnNext(settled::add)
+                                : bank.submit(new Credit("a"), delivery.id()).doFirst(() -> ids.add(delivery.id())))
+                .subscribe();
+
+        for (String merchant : List.of("a", "a", "report")) {
+            emit(merchant, 1, 0);
+            hosts.advance(RETENTION.multipliedBy(2));
+        }
+
+        assertThat(settled).containsExactly(1);
+    }
+
+    @Test
+    void keyIsDeclaredOnce() {
+        assertThatThrownBy(() -> shop.consume(PAYMENTS, 8, Charge::number, this::pay))
+                .hasMessageContaining("leave out the function");
+        assertThatThrownBy(() -> shop.consume(DurableConsumer.of("payments", Charge.class), 8, this::pay))
+                .hasMessageContaining("orderedBy");
+        assertThatThrownBy(() -> PAYMENTS.orderedBy("customer"))
+                .hasMessageContaining("no field 'customer', only [merchant, number, note]");
+    }
+}
