@@ -21,6 +21,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -81,7 +82,8 @@ final class Library {
     // end
 
     // snippet: service
-    static final DurableConsumer<Overdue> MAILER = DurableConsumer.of("mailer", Overdue.class);
+    static final DurableConsumer<Overdue> MAILER =
+            DurableConsumer.of("mailer", Overdue.class).orderedBy("reader");
 
     static final Service SERVICE = Service.named("library")
             .table(LOANS, BY_READER, BY_RECEIPT)
@@ -141,19 +143,16 @@ final class Library {
     static Disposable mail(ServiceClient library, BiFunction<String, String, Mono<Void>> send) {
         // snippet: consume
         Disposable worker = library.consume(
-                        MAILER, delivery -> send.apply(delivery.event().reader(), delivery.id()))
+                        MAILER, 64, delivery -> send.apply(delivery.event().reader(), delivery.id()))
                 .subscribe();
         // end
         return worker;
     }
 
-    static Mono<Void> mailInParallel(ServiceClient library, BiFunction<String, String, Mono<Void>> send) {
-        // snippet: parallel
+    static Mono<Void> mailBlocking(ServiceClient library, Function<Overdue, Boolean> sendAndWait) {
+        // snippet: blocking
         Mono<Void> working = library.consume(
-                MAILER,
-                64,
-                Overdue::reader,
-                delivery -> send.apply(delivery.event().reader(), delivery.id()));
+                MAILER, 64, delivery -> DurableConsumer.blocking(() -> sendAndWait.apply(delivery.event())));
         // end
         return working;
     }

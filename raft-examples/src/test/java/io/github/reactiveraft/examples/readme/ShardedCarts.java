@@ -53,6 +53,14 @@ final class ShardedCarts {
         // end
     }
 
+    static Mono<Integer> putForNewCustomer(ServiceClient carts, String requestKey, String product) {
+        // snippet: id
+        ServiceClient once = carts.withIdempotencyKey(requestKey);
+        String customer = once.idFor("customer").toString();
+        return once.submit(new Put(new Line(customer, product), 1));
+        // end
+    }
+
     static Flux<Update<Line, Integer>> cartOf(ServiceClient carts, String customer) {
         // snippet: follow
         return carts.follow(LINES, Range.prefix(customer));
