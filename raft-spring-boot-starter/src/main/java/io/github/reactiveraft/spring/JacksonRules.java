@@ -1,6 +1,8 @@
 package io.github.reactiveraft.spring;
 
+import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -9,13 +11,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.MethodInvoker;
 
 /**
- * Asks a mapper of the application which components of a record it would write or read. It uses reflection, because the
- * application may have Jackson 2, Jackson 3 or neither.
+ * Asks a mapper of the application which components of a record it would write or read, and with which settings.
+ * It uses reflection, because the application may have Jackson 2, Jackson 3 or neither.
  */
 final class JacksonRules {
 
@@ -66,7 +69,7 @@ final class JacksonRules {
         for (Object property : (List<?>) call(description, "findProperties")) {
             Object member = ask(property, "getPrimaryMember");
             String name = (String) call(property, "getName");
-            if (member != null && !excluded.test(name) && isVisible(property, member, annotations)) {
+            if (member != null && !excluded.test(name) && isVisible(property, member)) {
                 Object ignorals = ask(annotations, "findPropertyIgnoralByName", config, member);
                 Object javaType = call(property, "getPrimaryType");
                 boolean isMap = call(javaType, "isMapLikeType").equals(true);
@@ -88,6 +91,62 @@ final class JacksonRules {
         return properties;
     }
 
+    /** Whether one value stands for a whole record, as with {@code @JsonValue}. */
+    boolean isOneValue(Class<?> type) {
+        return ask(describe(type), "findJsonValueAccessor") != null;
+    }
+
+    /** The formats that the configuration, the class and the property declare for a value. */
+    List<JsonFormat.Value> formatsOf(Class<?> type, @Nullable Object property) {
+        List<@Nullable Object> formats = new ArrayList<>();
+        formats.add(ask(config, "getDefaultPropertyFormat", type));
+        if (type.isEnum()) {
+            formats.add(ask(config, "getDefaultPropertyFormat", Enum.class));
+            formats.add(annotation("findFormat", call(describe(type), "getClassInfo")));
+        }
+        if (property != null) {
+            formats.add(annotation("findFormat", call(property, "getMember")));
+        }
+        return formats.stream()
+                .filter(JsonFormat.Value.class::isInstance)
+                .map(JsonFormat.Value.class::cast)
+                .toList();
+    }
+
+    /** Finds serializers. It is not thread-safe, so each call makes a new one. */
+    Object context() {
+        return call(mapper, isJackson2 ? "getSerializerProviderInstance" : "_serializationContext");
+    }
+
+    /** Null if the mapper has no filters. */
+    @Nullable
+    Object filters() {
+        return ask(config, "getFilterProvider");
+    }
+
+    Optional<Object> filter(Object filters, Object id, Object value) {
+        return Optional.ofNullable(
+                isJackson2
+                        ? ask(filters, "findPropertyFilter", id, value)
+                        : ask(filters, "findPropertyFilter", context(), id, value));
+    }
+
+    /** @param feature a constant of {@code SerializationFeature} */
+    boolean isEnabled(String feature) {
+        String name = (isJackson2 ? "com.fasterxml" : "tools") + ".jackson.databind.SerializationFeature";
+        return Stream.of(ClassUtils.resolveClassName(name, config.getClass().getClassLoader())
+                        .getEnumConstants())
+                .anyMatch(constant -> constant.toString().equals(feature)
+                        && call(config, "isEnabled", constant).equals(true));
+    }
+
+    /** Asks the mapper's introspector, which also knows mix-ins, about a class or a member. */
+    @Nullable
+    Object annotation(String question, Object annotated) {
+        Object annotations = call(config, "getAnnotationIntrospector");
+        return isJackson2 ? ask(annotations, question, annotated) : ask(annotations, question, config, annotated);
+    }
+
     private static @Nullable Pattern unwrapped(Object member) {
         return ask(member, "getAnnotation", JsonUnwrapped.class) instanceof JsonUnwrapped names && names.enabled()
                 ? Pattern.compile("^" + Pattern.quote(names.prefix()) + "(.+)" + Pattern.quote(names.suffix()) + "$")
@@ -100,19 +159,15 @@ final class JacksonRules {
                 : (Set<?>) call(ignorals, isWriting ? "findIgnoredForSerialization" : "findIgnoredForDeserialization");
     }
 
-    private boolean isVisible(Object property, Object member, Object annotations) {
+    private boolean isVisible(Object property, Object member) {
         Class<?> type = contentOf(call(property, "getPrimaryType"));
         Object annotated = call(
                 isJackson2
                         ? call(config, "introspectClassAnnotations", call(mapper, "constructType", type))
                         : describe(type),
                 "getClassInfo");
-        Object isIgnorable = isJackson2
-                ? ask(annotations, "isIgnorableType", annotated)
-                : ask(annotations, "isIgnorableType", config, annotated);
-        Object reference = isJackson2
-                ? ask(annotations, "findReferenceType", member)
-                : ask(annotations, "findReferenceType", config, member);
+        Object isIgnorable = annotation("isIgnorableType", annotated);
+        Object reference = annotation("findReferenceType", member);
         return call(property, isWriting ? "couldSerialize" : "couldDeserialize").equals(true)
                 && (reference == null || call(reference, "isBackReference").equals(false))
                 && !Boolean.TRUE.equals(isIgnorable)
@@ -145,11 +200,11 @@ final class JacksonRules {
         return name -> ignored.contains(name) || (included != null && !included.contains(name));
     }
 
-    private static Object call(Object target, String method, Object... arguments) {
+    static Object call(Object target, String method, @Nullable Object... arguments) {
         return Objects.requireNonNull(ask(target, method, arguments), method);
     }
 
-    static @Nullable Object ask(Object target, String method, Object... arguments) {
+    static @Nullable Object ask(Object target, String method, @Nullable Object... arguments) {
         MethodInvoker invoker = new MethodInvoker();
         invoker.setTargetObject(target);
         invoker.setTargetMethod(method);
@@ -158,7 +213,7 @@ final class JacksonRules {
             invoker.prepare();
             return invoker.invoke();
         } catch (ReflectiveOperationException failed) {
-            throw new IllegalStateException("The application's Jackson does not tell which fields it ignores", failed);
+            throw new IllegalStateException("The application's Jackson does not tell how it treats a field", failed);
         }
     }
 }

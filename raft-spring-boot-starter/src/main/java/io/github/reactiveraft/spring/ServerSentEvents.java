@@ -26,8 +26,9 @@ import reactor.util.context.ContextView;
  * }
  * }</pre>
  *
- * <p>The JSON omits and masks the same fields as the application's Jackson configuration. It includes fields that have
- * their default value. A number that JavaScript would round is written as a string.
+ * <p>The JSON omits and masks the same fields as the application's Jackson configuration. A field with its own
+ * serializer or format has Jackson's form. Any other one has the service's form: it is included even if it has its
+ * default value, and a number that JavaScript would round is written as a string.
  *
  * <p>A stream sends a comment every 15 s, so that proxies keep it open. It completes when the application begins to
  * shut down. It never fails, because an {@code EventSource} gives up after an error status: an error is logged, and the

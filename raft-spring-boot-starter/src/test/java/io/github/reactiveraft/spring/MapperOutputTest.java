@@ -61,7 +61,7 @@ class MapperOutputTest {
                     .addFilter("public", SimpleBeanPropertyFilter.serializeAllExcept("pin", "is_stolen")))
             .build();
 
-    private static String shown(Object by, Object value) {
+    static String shown(Object by, Object value) {
         return new WebJson(() -> List.of(by))
                 .writerOf(value.getClass())
                 .apply(value)
@@ -93,8 +93,8 @@ class MapperOutputTest {
                 Size size,
                 Map<Size, Double> prices,
                 @JsonUnwrapped(prefix = "to_") Address to,
-                @JsonFormat(pattern = "dd.MM.yyyy") LocalDate day,
-                @JsonFormat(shape = JsonFormat.Shape.NUMBER) Instant at) {}
+                LocalDate day,
+                Instant at) {}
         Order order = new Order(
                 Long.MAX_VALUE,
                 Size.SMALL,
@@ -106,6 +106,24 @@ class MapperOutputTest {
         assertThat(shown(mapper, order))
                 .isEqualTo(
                         new WebJson(List::of).writerOf(Order.class).apply(order).replace('"', '\''));
+    }
+
+    @Test
+    void formatThatHidesNothingStillGivesTheFormOfTheMapper() {
+        record Order(
+                @JsonFormat(pattern = "dd.MM.yyyy") LocalDate day,
+                @JsonFormat(shape = JsonFormat.Shape.NUMBER) Instant at) {}
+
+        assertThat(shown(mapper, new Order(LocalDate.of(2030, 1, 2), Instant.ofEpochSecond(5, 6))))
+                .isEqualTo("{'at':5.000000006,'day':'02.01.2030'}");
+    }
+
+    @Test
+    void emptyFieldOfAGenericRecordIsShown() {
+        record Page<T>(List<T> items, int count) {}
+        record Shelf(Page<Address> page) {}
+
+        assertThat(shown(mapper, new Shelf(new Page<>(List.of(), 0)))).isEqualTo("{'page':{'count':0,'items':[]}}");
     }
 
     @Test

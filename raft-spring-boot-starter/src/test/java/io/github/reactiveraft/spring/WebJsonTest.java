@@ -82,7 +82,7 @@ class WebJsonTest {
                         .apply(pair)
                         .replace('"', '\''))
                 .isEqualTo(
-                        "{'card':{'shown':'42'},'more':{'age':2},'one':{'name':'bob'},'other':{'email':'b@','name':'bob'}}");
+                        "{'card':'42','more':{'age':2},'one':{'name':'bob'},'other':{'email':'b@','name':'bob'}}");
     }
 
     @Test

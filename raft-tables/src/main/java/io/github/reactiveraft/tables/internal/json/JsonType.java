@@ -1,6 +1,5 @@
 package io.github.reactiveraft.tables.internal.json;
 
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
@@ -61,12 +60,13 @@ public abstract class JsonType {
         }
         try {
             Shown shown = scope.shown();
-            if (shown == null || value instanceof Optional) {
+            if (shown == null) {
                 writeValue(value, out, scope);
                 return;
             }
-            Shown matched = shown.match(value, () -> JsonTrees.parse(Json.text(encodeAny(value, scope.showing(null)))));
+            Shown matched = shown.match(value);
             if (matched == null) {
+                HiddenFields.remove(shown.tree(), this, scope, shown);
                 JsonTrees.write(shown.tree(), out);
             } else {
                 writeValue(value, out, scope.showing(matched));

@@ -1,5 +1,6 @@
 package io.github.reactiveraft.tables.internal.json;
 
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -23,6 +24,10 @@ final class SealedType extends JsonType {
     void add(RecordType subtype) {
         Names.putOnce(byName, subtype.name(), subtype, "subtypes of " + name());
         byClass.put(subtype.javaType(), subtype);
+    }
+
+    Collection<RecordType> subtypes() {
+        return byName.values();
     }
 
     RecordType subtype(String name) {

@@ -1,6 +1,5 @@
 package io.github.reactiveraft.tables.internal.json;
 
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** What another JSON library has written for the value that is being written. A browser gets no more than that. */
@@ -11,12 +10,11 @@ public interface Shown {
     Object tree();
 
     /**
-     * Returns what to ask about the parts of the value; null if the {@link #tree} has to take its place.
-     *
-     * @param own the value in the service's form, as {@link JsonTrees}
+     * Returns what to ask about the parts of the value, or about the content of an {@code Optional}. Returns null if
+     * the value has a declared form, so that the {@link #tree} takes its place.
      */
     @Nullable
-    Shown match(Object value, Supplier<@Nullable Object> own);
+    Shown match(Object value);
 
     /**
      * Returns null if a part is hidden.
@@ -25,4 +23,8 @@ public interface Shown {
      */
     @Nullable
     Shown part(Object whole, Object part);
+
+    /** The name of a record's component in a tree; null if one value stands for the whole record. */
+    @Nullable
+    String nameOf(Class<?> record, int position);
 }
