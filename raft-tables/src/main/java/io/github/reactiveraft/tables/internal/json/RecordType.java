@@ -57,11 +57,6 @@ public final class RecordType extends JsonType {
         return position < 0 ? Optional.empty() : Optional.of(fields.get(position));
     }
 
-    /** The values of a record's components, in their order. */
-    public @Nullable Object[] valuesOf(Object record) {
-        return fields.stream().map(field -> field.valueOf(record)).toArray();
-    }
-
     @Override
     void writeValue(Object value, JsonGenerator out, Scope scope) {
         Object record = type.cast(value);
@@ -172,7 +167,7 @@ public final class RecordType extends JsonType {
                 : InvalidValueException.notInForce(field.element() + Elements.DEFAULT);
     }
 
-    public Object construct(@Nullable Object[] values) {
+    Object construct(@Nullable Object[] values) {
         try {
             return (Object) constructor.invokeExact(values);
         } catch (Error fatal) {
