@@ -72,6 +72,9 @@ final class ShownRefusals {
                 .<Class<?>>map(RecordType::javaType)
                 .distinct()
                 .toList();
+        if (web.isUnmasked()) {
+            return declared.stream().limit(1).toList();
+        }
         return declared.isEmpty() ? scan(name) : declared;
     }
 

@@ -18,13 +18,16 @@ import java.util.stream.Stream;
 import org.springframework.beans.BeanUtils;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.function.SingletonSupplier;
 import tools.jackson.core.JsonParser;
 
 /**
  * Reads and writes the values of a service for the web. They have the service's names and forms, but a field that the
- * application's Jackson would not read or write is left out, and one that it masks is masked. For any thread.
+ * application's Jackson would not read or write is left out, and one with its own serializer or format is written in
+ * Jackson's form. For any thread.
  */
 final class WebJson {
 
@@ -36,13 +39,19 @@ final class WebJson {
             "org.springframework.http.codec.ServerCodecConfigurer");
 
     private final Supplier<List<Object>> mappers;
+    private final boolean isUnmasked;
     private final Map<Optional<Class<?>>, Optional<MapperOutput>> outputsByView = new ConcurrentHashMap<>();
     private final Map<JsonType, Scope> reading = new ConcurrentHashMap<>();
     private final Map<JsonType, Scope> writing = new ConcurrentHashMap<>();
 
     /** @param mappers the first is the one that writes responses */
     WebJson(Supplier<List<Object>> mappers) {
+        this(mappers, false);
+    }
+
+    private WebJson(Supplier<List<Object>> mappers, boolean isUnmasked) {
         this.mappers = SingletonSupplier.of(mappers);
+        this.isUnmasked = isUnmasked;
     }
 
     /**
@@ -50,13 +59,21 @@ final class WebJson {
      * one, with all such beans, or with a mapper that has no settings.
      */
     static WebJson of(BeanFactory beans) {
-        return new WebJson(() -> Stream.concat(
-                        present(WEB_STACKS)
-                                .flatMap(type -> beans.getBeanProvider(type).stream())
-                                .flatMap(WebJson::firstMapperOf),
-                        present(MAPPERS).flatMap(type -> mappersOf(type, beans)))
-                .distinct()
-                .toList());
+        Environment environment = beans.getBean(ConfigurableApplicationContext.ENVIRONMENT_BEAN_NAME, Environment.class);
+        return new WebJson(
+                () -> Stream.concat(
+                                present(WEB_STACKS)
+                                        .flatMap(type -> beans.getBeanProvider(type).stream())
+                                        .flatMap(WebJson::firstMapperOf),
+                                present(MAPPERS).flatMap(type -> mappersOf(type, beans)))
+                        .distinct()
+                        .toList(),
+                EnabledProperties.isOn(environment, "raft.web.unsafe-unmasked-json", false));
+    }
+
+    /** Whether only the fields that Jackson ignores are left out, and the mapper writes nothing. */
+    boolean isUnmasked() {
+        return isUnmasked;
     }
 
     private static Stream<Class<?>> present(List<String> names) {
@@ -120,7 +137,10 @@ final class WebJson {
     Function<Object, String> writerOf(Class<?> type, Optional<Class<?>> view) {
         Optional<MapperOutput> output = outputsByView.computeIfAbsent(
                 view,
-                first -> mappers.get().stream().findFirst().map(mapper -> new MapperOutput(withModules(mapper), view)));
+                first -> mappers.get().stream()
+                        .filter(mapper -> !isUnmasked)
+                        .findFirst()
+                        .map(mapper -> new MapperOutput(withModules(mapper), view)));
         JsonType json = TypeMapper.of(type);
         Scope scope = writing.computeIfAbsent(json, first -> scopeOf(json, true));
         return value -> Json.text(json.encode(
