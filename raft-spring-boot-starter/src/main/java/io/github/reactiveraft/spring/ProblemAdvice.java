@@ -20,11 +20,10 @@ import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.RequestAttribute;
 import org.springframework.web.bind.annotation.RestControllerAdvice;
-import org.springframework.web.context.request.async.AsyncRequestTimeoutException;
 
 /**
  * Answers the errors of a service with problem details (RFC 9457). It has the lowest precedence, and is registered
- * after the beans of the application, so their handlers win.
+ * after the beans of the application, so their handlers win. {@link WholeRequest} adds to every answer.
  *
  * <p>Only a refusal and a rejection are meant for the caller. The messages of other errors name members, addresses or
  * code, so they go to the log.
@@ -34,7 +33,7 @@ final class ProblemAdvice {
 
     private static final Logger LOG = LoggerFactory.getLogger(ProblemAdvice.class);
     private static final String RETRY_SECONDS = "1";
-    private static final String FAILED_TEXT = "The service has failed, and has changed nothing.";
+    private static final URI FAILED = URI.create("urn:raft:failed");
     private static final String PART_TEXT = "Some or all of the request may have been executed.";
     private static final String SAME_KEY_TEXT = " Send the request again later, with the same Idempotency-Key.";
 
@@ -50,7 +49,7 @@ final class ProblemAdvice {
         RaftException.class,
         HandlerException.class,
         RequestBodies.UnreadableException.class,
-        AsyncRequestTimeoutException.class
+        IncompleteTimeoutException.class
     })
     ResponseEntity<ProblemDetail> answer(
             Exception thrown,
@@ -63,39 +62,48 @@ final class ProblemAdvice {
             throw thrown;
         }
         problem = request == null ? problem : ofWholeRequest(problem, request);
-        var response = ResponseEntity.status(problem.getStatus()).contentType(MediaType.APPLICATION_PROBLEM_JSON);
+        return ResponseEntity.status(problem.getStatus())
+                .headers(headersOf(problem))
+                .contentType(MediaType.APPLICATION_PROBLEM_JSON)
+                .body(problem);
+    }
+
+    static HttpHeaders headersOf(ProblemDetail problem) {
+        HttpHeaders headers = new HttpHeaders();
         if (problem.getStatus() == 503) {
-            response.header(HttpHeaders.RETRY_AFTER, RETRY_SECONDS);
+            headers.set(HttpHeaders.RETRY_AFTER, RETRY_SECONDS);
         }
-        return response.body(problem);
+        return headers;
+    }
+
+    /** @param isRepeatable whether the same request with the same key can finish it */
+    static ProblemDetail incomplete(boolean isRepeatable) {
+        return isRepeatable
+                ? problem(503, "incomplete", PART_TEXT + SAME_KEY_TEXT)
+                : problem(500, "incomplete", PART_TEXT + " Check its effects before you send it again.");
     }
 
     /** The error is that of one call, but the caller decides about repeating all of them. */
     private static ProblemDetail ofWholeRequest(ProblemDetail ofCall, KeyedRequest request) {
         boolean isTemporary = ofCall.getStatus() == 503;
-        boolean deniesChanges = isTemporary || FAILED_TEXT.equals(ofCall.getDetail());
-        if (!request.hasRunCommands() && !(deniesChanges && request.mayHaveUnseenCommands())) {
+        if (!WholeRequest.mayHaveChanged(request, ofCall.getStatus())) {
             // An earlier attempt with this key may have run.
             return isTemporary && request.hasKey()
                     ? problem(503, "unavailable", "The service is unavailable." + SAME_KEY_TEXT)
                     : ofCall;
         }
-        ProblemDetail whole = ofCall;
-        if (isTemporary && request.protection() == KeyedRequest.Protection.TRUE) {
-            whole = problem(503, "incomplete", PART_TEXT + SAME_KEY_TEXT);
-        } else if (deniesChanges) {
-            whole = problem(500, "incomplete", PART_TEXT + " Check its effects before you send it again.");
-        } else if (ofCall.getStatus() == 422) {
-            whole.setDetail("The idempotency key was used for a request that began in the same way. " + PART_TEXT);
+        if (isTemporary || FAILED.equals(ofCall.getType())) {
+            return incomplete(isTemporary && request.protection() == KeyedRequest.Protection.TRUE);
         }
-        whole.setProperty("mayHaveChanged", true);
-        return whole;
+        if (ofCall.getStatus() == 422) {
+            ofCall.setDetail("The idempotency key was used for a request that began in the same way. " + PART_TEXT);
+        }
+        return ofCall;
     }
 
     private @Nullable ProblemDetail describe(@Nullable Throwable failure, @Nullable KeyedRequest request) {
-        // Spring's own answer is a plain 503, which callers repeat.
-        if (failure instanceof AsyncRequestTimeoutException && request != null && request.hasRunCommands()) {
-            return problem(503, "unavailable", null);
+        if (failure instanceof IncompleteTimeoutException timeout) {
+            return timeout.getBody();
         }
         if (failure instanceof Refusal page && RangeKeys.isBadPage(page)) {
             return problem(400, "rejected", page.getMessage());
@@ -118,7 +126,7 @@ final class ProblemAdvice {
         // Denied is about the credentials of this application, which its caller cannot correct.
         if (failure instanceof HandlerException || failure instanceof RaftException.Denied) {
             LOG.error("A request has failed", failure);
-            return problem(500, "failed", FAILED_TEXT);
+            return problem(500, "failed", "The service has failed, and has changed nothing.");
         }
         return failure instanceof RaftException raft ? describe(raft) : null;
     }

@@ -50,6 +50,7 @@ import org.springframework.core.env.Environment;
     ClientConfiguration.class,
     ClientRegistrar.class,
     ServiceConfiguration.class,
+    ErrorConfiguration.class,
     // First, because the next one wraps the handlers of return values that are there.
     EventStreamConfiguration.class,
     IdempotencyConfiguration.class,
