@@ -16,6 +16,7 @@
         <module.name>io.github.reactiveraft.spring</module.name>
         <test.forks>2</test.forks>
         <spring-boot.version>4.2.1</spring-boot.version>
+        <springdoc.version>3.2.0</springdoc.version>
         <!-- Spring sets these fields of tests. -->
         <errorprone.options>-XepOpt:NullAway:ExcludedFieldAnnotations=org.springframework.beans.factory.annotation.Autowired</errorprone.options>
     </properties>
@@ -86,6 +87,14 @@
             <scope>provided</scope>
         </dependency>
 
+        <!-- For the header Idempotency-Key in an OpenAPI document. -->
+        <dependency>
+            <groupId>org.springdoc</groupId>
+            <artifactId>springdoc-openapi-starter-common</artifactId>
+            <version>${springdoc.version}</version>
+            <scope>provided</scope>
+        </dependency>
+
         <!-- The compiler warns without the annotations of Actuator's classes. -->
         <dependency>
             <groupId>com.fasterxml.jackson.core</groupId>
@@ -118,6 +127,18 @@
         <dependency>
             <groupId>org.springframework.boot</groupId>
             <artifactId>spring-boot-starter-validation</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>org.springdoc</groupId>
+            <artifactId>springdoc-openapi-starter-webflux-api</artifactId>
+            <version>${springdoc.version}</version>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>org.springdoc</groupId>
+            <artifactId>springdoc-openapi-starter-webmvc-api</artifactId>
+            <version>${springdoc.version}</version>
             <scope>test</scope>
         </dependency>
         <dependency>

@@ -54,6 +54,7 @@ import org.springframework.core.env.Environment;
     // First, because the next one wraps the handlers of return values that are there.
     EventStreamConfiguration.class,
     IdempotencyConfiguration.class,
+    OpenApiConfiguration.class,
     HealthConfiguration.class,
     MetricsConfiguration.class,
     RaftEndpoint.Registration.class

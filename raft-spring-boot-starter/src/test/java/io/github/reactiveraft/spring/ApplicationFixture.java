@@ -92,6 +92,7 @@ abstract class ApplicationFixture {
                         "test.dir=" + directory, "server.address=127.0.0.1", "server.port=0", "logging.level.root=warn")
                 .properties(
                         "management.endpoints.web.exposure.include=*", "spring.reactor.netty.shutdown-quiet-period=0s")
+                .properties("springdoc.api-docs.enabled=false")
                 .properties(properties.split(" "));
     }
 
