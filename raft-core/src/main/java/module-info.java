@@ -25,6 +25,8 @@ open module io.github.reactiveraft.core {
             io.github.reactiveraft.test;
     exports io.github.reactiveraft.core.replicated to
             io.github.reactiveraft.test;
+    exports io.github.reactiveraft.core.runtime.internal.group to
+            io.github.reactiveraft.test;
     exports io.github.reactiveraft.core.runtime.internal.log to
             io.github.reactiveraft.test;
     exports io.github.reactiveraft.core.internal.files to

@@ -33,6 +33,8 @@ record HostSettings(SettingValues values) {
         tuned = tuning.ifSet(tuned, Setting.ZONE, values::text, HostServer::zone);
         tuned = tuning.ifSet(tuned, Setting.HOST_MEMORY, values::number, HostServer::memory);
         tuned = tuning.ifSet(tuned, Setting.MAX_FEATURE_LEVEL, values::smallNumber, HostServer::maxFeatureLevel);
+        tuned = tuning.ifSet(tuned, Setting.PROBATION, values::duration, HostServer::probation);
+        tuned = tuning.ifSet(tuned, Setting.HAND_OVER_WHEN_SLOW, values::isOn, HostServer::handOverWhenSlow);
         return tuning.ifSet(tuned, Setting.WARM_UP, values::isOn, HostServer::warmUp);
     }
 

@@ -3,11 +3,13 @@ package io.github.reactiveraft.config;
 import static io.github.reactiveraft.config.internal.Setting.CLUSTER;
 import static io.github.reactiveraft.config.internal.Setting.DIRECTORY;
 import static io.github.reactiveraft.config.internal.Setting.GROUP;
+import static io.github.reactiveraft.config.internal.Setting.HAND_OVER_WHEN_SLOW;
 import static io.github.reactiveraft.config.internal.Setting.JOIN;
 import static io.github.reactiveraft.config.internal.Setting.LISTEN;
 import static io.github.reactiveraft.config.internal.Setting.MAX_FEATURE_LEVEL;
 import static io.github.reactiveraft.config.internal.Setting.MEMBERS;
 import static io.github.reactiveraft.config.internal.Setting.NODE;
+import static io.github.reactiveraft.config.internal.Setting.PROBATION;
 import static io.github.reactiveraft.config.internal.Setting.STRICT_BOOTSTRAP;
 import static io.github.reactiveraft.config.internal.Setting.TLS_CHECK_INTERVAL;
 import static io.github.reactiveraft.config.internal.Setting.UNSAFE_ACCEPT_PLAIN;
@@ -137,6 +139,8 @@ public final class NodeConfig {
                 .storage(RaftStorage.in(directory()).with(tuning.storage()).log());
         server = tuning.ifSet(server, WARM_UP, values::isOn, RaftServer::warmUp);
         server = tuning.ifSet(server, MAX_FEATURE_LEVEL, values::smallNumber, RaftServer::maxFeatureLevel);
+        server = tuning.ifSet(server, PROBATION, values::duration, RaftServer::probation);
+        server = tuning.ifSet(server, HAND_OVER_WHEN_SLOW, values::isOn, RaftServer::handOverWhenSlow);
         return values.isOn(STRICT_BOOTSTRAP) ? server.strictBootstrap() : server;
     }
 

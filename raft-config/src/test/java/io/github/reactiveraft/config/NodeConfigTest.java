@@ -172,6 +172,9 @@ class NodeConfigTest {
             digest-entries=-1                 | --digest-entries is not valid
             background-bytes-per-second=1     | --background-bytes-per-second is not valid
             max-feature-level=-1              | --max-feature-level is not valid
+            probation=1h                      | --probation is not valid: it takes 0, for none, or 1 s to 15 minutes
+            probation=30                      | --probation is not valid: '30' is no duration
+            hand-over-when-slow=maybe         | --hand-over-when-slow is not valid
             segment-bytes=1                   | --segment-bytes is not valid
             connect-timeout=1ms               | --connect-timeout is not valid
             reconnect-backoff=2s              | --reconnect-backoff is not valid
@@ -185,6 +188,12 @@ class NodeConfigTest {
         assertThatThrownBy(() -> config(given).server(new Echo()))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining(expected);
+    }
+
+    @Test
+    void onlyTheProbationTakesAZeroWithoutAUnit() {
+        assertThat(config("probation=0").server(new Echo())).isNotNull();
+        assertThatThrownBy(() -> config("timeout=0")).hasMessageContaining("'0' is no duration");
     }
 
     @Test

@@ -39,6 +39,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -194,6 +195,20 @@ public final class HostServer {
             throw new IllegalArgumentException("A host needs feature level 1 or more, but it is " + level);
         }
         return with(next -> next.node.options = next.node.options.withMaxFeatureLevel(level));
+    }
+
+    /**
+     * Sets the length of a host's first probation, for all groups; see {@link RaftServer#probation}.
+     *
+     * @throws IllegalArgumentException if it is out of range
+     */
+    public HostServer probation(Duration first) {
+        return with(next -> next.node.leaders = next.node.leaders.withFirstProbation(first));
+    }
+
+    /** Sets whether a slow host hands over the groups that it leads; see {@link RaftServer#handOverWhenSlow}. */
+    public HostServer handOverWhenSlow(boolean isOn) {
+        return with(next -> next.node.leaders = next.node.leaders.withHandOverWhenSlow(isOn));
     }
 
     /** See {@link RaftServer#checkpointCodec}. */

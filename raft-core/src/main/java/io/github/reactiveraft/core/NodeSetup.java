@@ -7,6 +7,7 @@ import io.github.reactiveraft.api.spi.NodeTime;
 import io.github.reactiveraft.api.spi.RaftTransport;
 import io.github.reactiveraft.core.runtime.StepObserver;
 import io.github.reactiveraft.core.runtime.internal.group.GroupHost;
+import io.github.reactiveraft.core.runtime.internal.group.LeaderPolicy;
 import io.github.reactiveraft.core.runtime.internal.identity.ClusterOptions;
 import java.nio.file.Path;
 import java.util.function.Supplier;
@@ -46,6 +47,7 @@ final class NodeSetup {
     StepObserver observer = StepObserver.NONE;
     GroupHost host = GroupHost.ALONE;
     ClusterOptions options = ClusterOptions.DEFAULTS;
+    LeaderPolicy leaders = LeaderPolicy.DEFAULTS;
 
     /**
      * Moves a start to a thread that may block, because it loads libraries and seeds random numbers. With schedulers of
@@ -72,6 +74,7 @@ final class NodeSetup {
         copy.host = host;
         copy.observer = observer;
         copy.options = options;
+        copy.leaders = leaders;
         return copy;
     }
 }

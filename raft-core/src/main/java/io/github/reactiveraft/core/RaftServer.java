@@ -37,6 +37,7 @@ import io.github.reactiveraft.core.storage.RaftStorage;
 import io.github.reactiveraft.core.warmup.internal.FailOverWarmUp;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -128,6 +129,27 @@ public final class RaftServer<C, Q, R> {
      */
     public RaftServer<C, Q, R> maxFeatureLevel(int level) {
         return with(next -> next.options = next.options.withMaxFeatureLevel(level));
+    }
+
+    /**
+     * Sets the length of a member's first probation; default 30 s. A member that was slow, or was lost as the leader,
+     * gets the leadership neither by a preference nor by the hosts' balancing for this time, and is the last choice as
+     * a successor. Each further failure doubles the time, up to 15 minutes. Set the same on all members.
+     *
+     * @param first 1 s to 15 minutes, or zero for no probations
+     * @throws IllegalArgumentException if it is out of range
+     */
+    public RaftServer<C, Q, R> probation(Duration first) {
+        return with(next -> next.leaders = next.leaders.withFirstProbation(first));
+    }
+
+    /**
+     * Sets whether a leader hands over if it is much slower than the others, or far from them; default true. With
+     * false, a slow member is still reported, but its slowness has no effect on who leads, and causes no
+     * {@link #probation}. Set the same on all members.
+     */
+    public RaftServer<C, Q, R> handOverWhenSlow(boolean isOn) {
+        return with(next -> next.leaders = next.leaders.withHandOverWhenSlow(isOn));
     }
 
     /**
@@ -247,7 +269,7 @@ public final class RaftServer<C, Q, R> {
         if (!(machine instanceof BlockingStateMachine)) {
             return start(
                     parts,
-                    GroupContext.of(parts, MachineThreads.LOOP, setup.host, use, handlers, heap),
+                    GroupContext.of(parts, MachineThreads.LOOP, setup.host, use, handlers, heap, setup.leaders),
                     new MachineFiles.Places(parts.loop(), parts.io(), setup.temporary),
                     schedulers.end());
         }
@@ -255,7 +277,7 @@ public final class RaftServer<C, Q, R> {
         MachineThreads threads = new BlockingThreads(parts.loop(), own.state(), own.queries(), parts.time());
         return start(
                 parts,
-                GroupContext.of(parts, threads, setup.host, use, handlers, heap),
+                GroupContext.of(parts, threads, setup.host, use, handlers, heap, setup.leaders),
                 new MachineFiles.Places(own.state(), own.files(), setup.temporary),
                 own.end().then(schedulers.end()));
     }

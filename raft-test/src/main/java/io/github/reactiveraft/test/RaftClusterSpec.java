@@ -31,6 +31,8 @@ public final class RaftClusterSpec {
     private SnapshotPolicy snapshots = SnapshotPolicy.defaults();
     private Consumer<RaftSettings.Spec> settings = spec -> {};
     private boolean checksSnapshots;
+    private @Nullable Duration probation;
+    private boolean handsOverWhenSlow = true;
 
     RaftClusterSpec() {}
 
@@ -155,6 +157,26 @@ public final class RaftClusterSpec {
         return this;
     }
 
+    /**
+     * Sets the length of a first probation on all nodes or hosts; default 30 s. With zero, a preferred leader gets the
+     * leadership back soon after a crash. See {@link io.github.reactiveraft.core.RaftServer#probation}.
+     *
+     * @throws IllegalArgumentException from {@link RaftCluster#simulated} if it is out of range
+     */
+    public RaftClusterSpec probation(Duration first) {
+        this.probation = first;
+        return this;
+    }
+
+    /**
+     * Sets whether a slow or far leader hands over; default true. See
+     * {@link io.github.reactiveraft.core.RaftServer#handOverWhenSlow}.
+     */
+    public RaftClusterSpec handOverWhenSlow(boolean isOn) {
+        this.handsOverWhenSlow = isOn;
+        return this;
+    }
+
     Duration limit() {
         return limit;
     }
@@ -179,9 +201,13 @@ public final class RaftClusterSpec {
                 .network(network)
                 .disks(disks)
                 .snapshots(snapshots)
+                .handOverWhenSlow(handsOverWhenSlow)
                 .settings(more -> settings.accept(more.digests(DIGEST_ENTRY_COUNT)));
         if (!hasWrongClocks) {
             spec.exactClocks();
+        }
+        if (probation != null) {
+            spec.probation(probation);
         }
         if (storage != null) {
             spec.storage(storage);

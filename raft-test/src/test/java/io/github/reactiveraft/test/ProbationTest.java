@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** A member that was lost as the leader gets the leadership back only after a time, which grows with each loss. */
 class ProbationTest {
@@ -71,8 +72,29 @@ class ProbationTest {
         assertThat(secondsUntilItLeads(cluster, preferred)).isLessThan(8);
     }
 
+    @Seeds(2)
+    void withoutProbationsThePreferredLeaderReturnsSoonAfterEachLoss(RaftClusters clusters) {
+        RaftCluster<Long, String, Long> cluster = withPreferredLeader(clusters, spec -> spec.probation(Duration.ZERO));
+        var preferred = cluster.leader();
+
+        for (int loss = 0; loss < 3; loss++) {
+            cluster.isolate(preferred);
+            cluster.advance(Duration.ofSeconds(3));
+            assertThat(preferred.isLeader()).isFalse();
+            cluster.heal();
+
+            assertThat(secondsUntilItLeads(cluster, preferred)).isLessThan(8);
+            cluster.advance(Duration.ofSeconds(10));
+        }
+    }
+
     private static RaftCluster<Long, String, Long> withPreferredLeader(RaftClusters clusters) {
-        RaftCluster<Long, String, Long> cluster = clusters.simulated(Sum::new);
+        return withPreferredLeader(clusters, spec -> {});
+    }
+
+    private static RaftCluster<Long, String, Long> withPreferredLeader(
+            RaftClusters clusters, Consumer<RaftClusterSpec> spec) {
+        RaftCluster<Long, String, Long> cluster = clusters.simulated(Sum::new, spec);
         SlowLeaderTest.prefer(cluster, cluster.leader());
         cluster.advance(Duration.ofSeconds(2));
         return cluster;

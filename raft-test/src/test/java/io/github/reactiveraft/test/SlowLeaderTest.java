@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import org.reactivestreams.Publisher;
 import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
@@ -45,6 +46,28 @@ class SlowLeaderTest {
         cluster.advance(Duration.ofSeconds(20));
 
         assertThat(sentences(cluster)).allMatch(text -> text.endsWith("nothing is wrong"));
+    }
+
+    @Seeds(2)
+    void slowLeaderIsOnlyReportedIfTheHandoverIsSwitchedOff(RaftClusters clusters) {
+        RaftCluster<Long, String, Long> cluster = loaded(clusters, spec -> spec.handOverWhenSlow(false));
+        var slow = cluster.leader();
+        prefer(cluster, slow);
+        long term = term(cluster);
+
+        cluster.slowDisk(slow, FACTOR);
+        cluster.advance(DETECTION.multipliedBy(2));
+
+        assertThat(term(cluster)).isEqualTo(term);
+        assertThat(sentences(cluster)).allMatch(text -> text.contains(slow.id() + " has a slow disk"));
+
+        cluster.slowDisk(slow, 1);
+        cluster.advance(Duration.ofSeconds(20));
+        cluster.stop(slow).block();
+        cluster.restart(slow);
+        cluster.advance(Duration.ofSeconds(8));
+
+        assertThat(cluster.leader()).as("no probation follows").isSameAs(slow);
     }
 
     @Seeds(3)
@@ -320,7 +343,11 @@ class SlowLeaderTest {
     }
 
     private static RaftCluster<Long, String, Long> loaded(RaftClusters clusters) {
-        RaftCluster<Long, String, Long> cluster = clusters.simulated(Sum::new);
+        return loaded(clusters, spec -> {});
+    }
+
+    private static RaftCluster<Long, String, Long> loaded(RaftClusters clusters, Consumer<RaftClusterSpec> spec) {
+        RaftCluster<Long, String, Long> cluster = clusters.simulated(Sum::new, spec);
         cluster.submit(1L).then(cluster.awaitConverged()).block();
         load(cluster);
         cluster.advance(Duration.ofSeconds(3));

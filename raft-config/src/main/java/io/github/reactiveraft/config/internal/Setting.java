@@ -76,6 +76,11 @@ public enum Setting {
             DURATION,
             null,
             "How long a write may hang before a leader steps down. By default, 3s or the longest election timeout."),
+    PROBATION(
+            DURATION,
+            "30s",
+            "How long a member that has failed as a leader is at first given no leadership, or 0 for no probations."),
+    HAND_OVER_WHEN_SLOW(FLAG, "on", "Whether a slow or far leader hands over. If not, a slow member is only reported."),
 
     SNAPSHOT_ENTRIES(COUNT, "100000", "After how many entries to take a snapshot and delete the log before it."),
     SNAPSHOT_BYTES(SIZE, "64MiB", "After how many bytes of entries to take a snapshot."),

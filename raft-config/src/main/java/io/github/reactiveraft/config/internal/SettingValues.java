@@ -122,7 +122,9 @@ public final class SettingValues {
 
     public Duration duration(Setting setting) {
         return parsed(setting, text -> {
-            Duration duration = ValueParser.duration(text);
+            // Elsewhere, a 0 without a unit may be meant as "no limit", so it is refused.
+            boolean isOff = setting == Setting.PROBATION && text.strip().equals("0");
+            Duration duration = isOff ? Duration.ZERO : ValueParser.duration(text);
             if (duration.isNegative() || duration.compareTo(LONGEST) > 0) {
                 throw new IllegalArgumentException(text + " is out of range");
             }

@@ -17,6 +17,7 @@ import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.group.GroupHost;
 import io.github.reactiveraft.core.runtime.internal.group.GroupStorage;
 import io.github.reactiveraft.core.runtime.internal.group.HeapAccount;
+import io.github.reactiveraft.core.runtime.internal.group.LeaderPolicy;
 import io.github.reactiveraft.core.runtime.internal.group.MachineThreads;
 import io.github.reactiveraft.core.runtime.internal.group.MachineUse;
 import io.github.reactiveraft.core.runtime.internal.group.OneWayPeers;
@@ -75,7 +76,7 @@ public final class Bench {
     };
 
     public final SpeedMeter speed = new SpeedMeter(time);
-    public final Probations probations = new Probations(time);
+    public final Probations probations = new Probations(time, LeaderPolicy.DEFAULTS);
 
     public NodeParts parts() {
         return new NodeParts(group().settings(), transport(), storage, loop, io, time, random, observer);

@@ -4,9 +4,11 @@ import io.github.reactiveraft.api.FileStateMachine;
 import io.github.reactiveraft.api.RaftSettings;
 import io.github.reactiveraft.api.SnapshotPolicy;
 import io.github.reactiveraft.api.spi.LogStorage;
+import io.github.reactiveraft.core.runtime.internal.group.LeaderPolicy;
 import io.github.reactiveraft.core.storage.MemoryStorage;
 import io.github.reactiveraft.core.storage.StorageSettings;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -29,6 +31,7 @@ public final class ClusterSpec {
     private boolean hasElectionOrder;
     private boolean hasExactClocks;
     private int maxFeatureLevel = Integer.MAX_VALUE;
+    private LeaderPolicy leaders = LeaderPolicy.DEFAULTS;
     private Media media = (simulation, node) -> new MemoryDisk(new MemoryStorage());
 
     /** What makes the disk of each member. */
@@ -149,6 +152,22 @@ public final class ClusterSpec {
     }
 
     /**
+     * Sets the length of a first probation; see {@link io.github.reactiveraft.core.RaftServer#probation}.
+     *
+     * @throws IllegalArgumentException if it is out of range
+     */
+    public ClusterSpec probation(Duration first) {
+        this.leaders = leaders.withFirstProbation(first);
+        return this;
+    }
+
+    /** Sets whether a slow leader hands over; see {@link io.github.reactiveraft.core.RaftServer#handOverWhenSlow}. */
+    public ClusterSpec handOverWhenSlow(boolean isOn) {
+        this.leaders = leaders.withHandOverWhenSlow(isOn);
+        return this;
+    }
+
+    /**
      * Where the stores of a {@link FileStateMachine} get their directories; default: the system's temporary directory.
      */
     public ClusterSpec temporaryDirectory(Path parent) {
@@ -163,6 +182,10 @@ public final class ClusterSpec {
 
     int maxFeatureLevel() {
         return maxFeatureLevel;
+    }
+
+    LeaderPolicy leaders() {
+        return leaders;
     }
 
     boolean hasElectionOrder() {

@@ -74,6 +74,8 @@ public final class SimHost extends SimMachine {
                 .random(fresh.random("node"))
                 .memory(MEMORY_BYTES)
                 .warmUp(false)
+                .probation(cluster.spec.leaders().firstProbation())
+                .handOverWhenSlow(cluster.spec.leaders().handsOverWhenSlow())
                 .observe(
                         cluster.catalog().observer(id(), fresh.time()),
                         group -> cluster.group(group).observer(id(), fresh.time()));

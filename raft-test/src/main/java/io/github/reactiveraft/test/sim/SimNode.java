@@ -71,6 +71,8 @@ final class SimNode<C, Q, R> extends SimMachine {
                 .storage(group.storage(id(), disk.storage(), fresh::beforeWrite))
                 .time(fresh.time())
                 .maxFeatureLevel(cluster.spec.maxFeatureLevel())
+                .probation(cluster.spec.leaders().firstProbation())
+                .handOverWhenSlow(cluster.spec.leaders().handsOverWhenSlow())
                 .random(random(fresh))
                 .observe(new Observer(group.observer(id(), fresh.time())))
                 .start()

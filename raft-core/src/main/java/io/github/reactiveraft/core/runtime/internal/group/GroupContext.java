@@ -55,7 +55,8 @@ public record GroupContext(
                 GroupHost.ALONE,
                 new MachineUse(),
                 HandlerThreads.within(parts),
-                ProcessHeap.simulated());
+                ProcessHeap.simulated(),
+                LeaderPolicy.DEFAULTS);
     }
 
     public static GroupContext of(
@@ -64,7 +65,8 @@ public record GroupContext(
             GroupHost host,
             MachineUse use,
             Scheduler handlers,
-            ProcessHeap heap) {
+            ProcessHeap heap,
+            LeaderPolicy policy) {
         return new GroupContext(
                 parts.settings(),
                 parts.loop(),
@@ -80,7 +82,7 @@ public record GroupContext(
                 host.oneWayPeers(),
                 host.heapAccount(heap),
                 host.catalog().map(GroupContext::speed).orElseGet(() -> new SpeedMeter(parts.time())),
-                host.catalog().map(GroupContext::probations).orElseGet(() -> new Probations(parts.time())));
+                host.catalog().map(GroupContext::probations).orElseGet(() -> new Probations(parts.time(), policy)));
     }
 
     /**

@@ -22,10 +22,6 @@ import java.util.function.Predicate;
  */
 public final class Probations {
 
-    private static final Duration FIRST = Duration.ofSeconds(30);
-    private static final Duration LONGEST = Duration.ofMinutes(15);
-    private static final int MAX_LEVEL = 6;
-
     /** Each time this has passed after the end of a probation, one doubling is forgotten. */
     private static final Duration FADE = Duration.ofMinutes(30);
 
@@ -36,6 +32,7 @@ public final class Probations {
     private static final Duration JUDGEMENT_LIFE = Duration.ofSeconds(15);
 
     private final NodeTime time;
+    private final LeaderPolicy policy;
 
     /** Has only names that were members within the last hours. */
     private final ConcurrentSkipListMap<NodeId, Failure> failures = new ConcurrentSkipListMap<>();
@@ -51,36 +48,42 @@ public final class Probations {
      * @param number counts its failures, so that copies need not compare clocks to find the latest
      * @param level 1 for a first failure
      */
-    private record Failure(long number, int level, long at) {
-
-        Duration probation() {
-            Duration doubled = FIRST.multipliedBy(1L << (level - 1));
-            return doubled.compareTo(LONGEST) < 0 ? doubled : LONGEST;
-        }
+    private record Failure(long number, int level, long at, Duration probation) {
 
         int levelAt(long now) {
-            return (int) Math.max(0, level - Math.max(0, now - at - probation().toNanos()) / FADE.toNanos());
+            return (int) Math.max(0, level - Math.max(0, now - at - probation.toNanos()) / FADE.toNanos());
         }
     }
 
-    public Probations(NodeTime time) {
+    public Probations(NodeTime time, LeaderPolicy policy) {
         this.time = time;
+        this.policy = policy;
     }
 
     /** Begins a probation, which is twice as long as the last one unless that has faded. */
     public void failed(NodeId member, String how) {
         long now = time.nanos();
         Failure last = failures.get(member);
-        if (last != null && now - last.at() < SAME_FAILURE.toNanos()) {
+        if (policy.firstProbation().isZero() || (last != null && now - last.at() < SAME_FAILURE.toNanos())) {
             return;
         }
-        Failure next = last == null
-                ? new Failure(1, 1, now)
-                : new Failure(last.number() + 1, Math.min(MAX_LEVEL, last.levelAt(now) + 1), now);
+        Failure next = last == null ? failure(1, 1, now) : failure(last.number() + 1, last.levelAt(now) + 1, now);
         failures.put(member, next);
         listener.accept(
                 "puts " + member + " on probation for " + next.probation().toSeconds() + " s, because it " + how
                         + ": until then, other members lead if they can");
+    }
+
+    private Failure failure(long number, long level, long at) {
+        int bounded = (int) Math.max(1, Math.min(policy.maxLevel(), level));
+        return new Failure(number, bounded, at, policy.probation(bounded));
+    }
+
+    /** A member's slowness has ended. That counts as a failure, unless slowness is only reported. */
+    public void recovered(NodeId member) {
+        if (policy.handsOverWhenSlow()) {
+            failed(member, "has been slow");
+        }
     }
 
     /** Sets who hears of each probation that begins on this member. */
@@ -104,13 +107,18 @@ public final class Probations {
         return Optional.ofNullable(slowMembers().get(member)).filter(Slowness::isLikely);
     }
 
+    /** A member's {@link #slowness}, if that may decide who leads; empty if slowness is only reported. */
+    public Optional<Slowness> slownessAsLeader(NodeId member) {
+        return policy.handsOverWhenSlow() ? slowness(member) : Optional.empty();
+    }
+
     /** Whether a member is on probation, or slow for another reason than its distance. */
     public boolean isAvoided(NodeId member) {
         return isOnProbation(member) || isSlow(member);
     }
 
     private boolean isSlow(NodeId member) {
-        return slowness(member).filter(Slowness::isFault).isPresent();
+        return slownessAsLeader(member).filter(Slowness::isFault).isPresent();
     }
 
     /** Lower for a better successor. */
@@ -118,7 +126,7 @@ public final class Probations {
         if (isSlow(member)) {
             return 3;
         }
-        return isOnProbation(member) ? 2 : slowness(member).isPresent() ? 1 : 0;
+        return isOnProbation(member) ? 2 : slownessAsLeader(member).isPresent() ? 1 : 0;
     }
 
     public SortedSet<NodeId> avoided() {
@@ -166,10 +174,7 @@ public final class Probations {
      */
     public void learn(Fields in, Predicate<NodeId> isMember) {
         NodeId member = in.host();
-        Failure told = new Failure(
-                in.number(),
-                (int) Math.max(1, Math.min(MAX_LEVEL, in.number())),
-                time.nanos() - Math.max(0, in.number()));
+        Failure told = failure(in.number(), in.number(), time.nanos() - Math.max(0, in.number()));
         if (isMember.test(member)) {
             failures.merge(member, told, (known, other) -> other.number() > known.number() ? other : known);
         }

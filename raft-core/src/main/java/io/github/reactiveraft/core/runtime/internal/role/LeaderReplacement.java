@@ -69,7 +69,7 @@ final class LeaderReplacement {
     private Optional<Slowness> slowness() {
         Membership members = leadership.view().membership();
         return group.probations()
-                .slowness(group.self())
+                .slownessAsLeader(group.self())
                 .filter(own -> own.isConfirmed()
                         && own.isOngoing()
                         && !own.evidence().isFromLoad()
@@ -104,7 +104,7 @@ final class LeaderReplacement {
         return !voter.equals(group.self())
                 && takesPart(voter)
                 && group.probations()
-                        .slowness(voter)
+                        .slownessAsLeader(voter)
                         .filter(other ->
                                 other.own().multipliedBy(Slowness.RATIO).compareTo(own.own()) > 0)
                         .isEmpty();

@@ -60,7 +60,7 @@ final class PreferredLeaders {
         Probations probations = leadership.group().probations();
         return !probations.isOnProbation(preferred)
                 && probations
-                        .slowness(preferred)
+                        .slownessAsLeader(preferred)
                         .filter(slow -> slow.isFault()
                                 && (!slow.isOfNetwork() || slow.evidence().hasLed()))
                         .isEmpty();

@@ -145,7 +145,7 @@ final class SpeedRounds {
 
     private void onJudged(NodeId member, boolean wasSlow, boolean isSlow) {
         if (wasSlow && !isSlow) {
-            group.probations().failed(member, "has been slow");
+            group.probations().recovered(member);
         } else if (isSlow && !wasSlow) {
             group.probations()
                     .slowness(member)

@@ -21,6 +21,19 @@ class ProbationsTest {
     }
 
     @Test
+    void doublesAShortFirstProbationUpToFifteenMinutesToo() {
+        Probations shorter = new Probations(bench.time, new LeaderPolicy(Duration.ofSeconds(5), true));
+
+        Stream<Long> seconds = Stream.generate(() -> {
+            bench.pass(Duration.ofSeconds(10));
+            shorter.failed(N2, "failed");
+            return shorter.timeLeft(N2).toSeconds();
+        });
+
+        assertThat(seconds.limit(10)).containsExactly(5L, 10L, 20L, 40L, 80L, 160L, 320L, 640L, 900L, 900L);
+    }
+
+    @Test
     void forgetsOneDoublingInHalfAnHour() {
         Stream.generate(this::secondsAfterAFailure).limit(3).forEach(seconds -> {});
 
@@ -42,7 +55,7 @@ class ProbationsTest {
 
     @Test
     void copiesThatTravelSlowlyDoNotProlongAProbation() {
-        Probations other = new Probations(bench.time);
+        Probations other = new Probations(bench.time, LeaderPolicy.DEFAULTS);
         probations.failed(N2, "failed");
 
         for (int hop = 0; hop < 15; hop++) {
