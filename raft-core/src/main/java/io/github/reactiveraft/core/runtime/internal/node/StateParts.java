@@ -1,0 +1,148 @@
+package io.github.reactiveraft.core.runtime.internal.node;
+
+import io.github.reactiveraft.api.CommandVersions;
+import io.github.reactiveraft.api.NodeMetrics;
+import io.github.reactiveraft.api.StateMachine;
+import io.github.reactiveraft.api.model.SnapshotMeta;
+import io.github.reactiveraft.core.replicated.Applied;
+import io.github.reactiveraft.core.replicated.Replica;
+import io.github.reactiveraft.core.runtime.internal.client.ChangeRing;
+import io.github.reactiveraft.core.runtime.internal.client.ChangeTopics;
+import io.github.reactiveraft.core.runtime.internal.client.ClientFrontend;
+import io.github.reactiveraft.core.runtime.internal.client.ExecutionStage;
+import io.github.reactiveraft.core.runtime.internal.client.LocalWatches;
+import io.github.reactiveraft.core.runtime.internal.client.WatchRegistry;
+import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
+import io.github.reactiveraft.core.runtime.internal.loop.RaftLoop;
+import io.github.reactiveraft.core.runtime.internal.loop.StatusPublisher;
+import io.github.reactiveraft.core.runtime.internal.loop.Stopwatch;
+import io.github.reactiveraft.core.runtime.internal.monitor.NodeMeters;
+import io.github.reactiveraft.core.runtime.internal.state.Applier;
+import io.github.reactiveraft.core.runtime.internal.state.DivergenceDetector;
+import io.github.reactiveraft.core.runtime.internal.state.LogCompaction;
+import io.github.reactiveraft.core.runtime.internal.state.SnapshotCatalog;
+import io.github.reactiveraft.core.runtime.internal.state.SnapshotDigests;
+import io.github.reactiveraft.core.runtime.internal.state.SnapshotRequests;
+import io.github.reactiveraft.core.runtime.internal.state.SnapshotTaker;
+import io.github.reactiveraft.core.runtime.internal.state.StateDigests;
+import reactor.core.publisher.Mono;
+
+/**
+ * Builds, connects and runs the parts of a {@link NodeRuntime} around the state machine: those that take commands and
+ * reads, apply entries, tell watchers, and take snapshots.
+ */
+final class StateParts<C, Q, R> {
+
+    final StateMachine<C, Q, R> machine;
+    final ClientFrontend<C, Q, R> frontend;
+    final WatchRegistry<R> watches;
+    final LocalWatches<R> localWatches;
+    final Replica<C, R> replica;
+    final StateDigests<R> digests;
+    final Applier<C, R> applier;
+    final SnapshotTaker taker;
+    final SnapshotRequests snapshotRequests;
+    final LogCompaction compaction;
+
+    private final ExecutionStage<R> executions;
+    private final ReplicationParts replication;
+    private final GroupContext group;
+    private final RaftLoop loop;
+    private final SnapshotCatalog snapshots;
+
+    /** @param versions tells the command version in force; it is subscribed to only after the start */
+    StateParts(ReplicationParts replication, StateMachine<C, Q, R> machine, Mono<CommandVersions> versions) {
+        this.replication = replication;
+        this.machine = machine;
+        this.group = replication.group;
+        this.loop = replication.loop;
+        this.snapshots = replication.snapshots;
+        StatusPublisher publisher = replication.publisher;
+        NodeMeters meters = replication.meters;
+
+        frontend = new ClientFrontend<>(
+                loop, machine, group, replication.transport, publisher, replication.logClock::now, versions, meters);
+        watches = newWatchRegistry();
+        localWatches = new LocalWatches<>(watches, machine::resultCodec, frontend::ownForwardedIndex);
+        replica = new Replica<>(machine, group.use()::changing, SnapshotDigests.areUsed(group, replication.storage));
+        digests = new StateDigests<>(group, replica, machine.resultCodec());
+        Stopwatch applies = meters.stopwatch(NodeMetrics.Listener::applied);
+        applier = new Applier<>(group, replication.cache, replica, snapshots, digests, applies, this::publish);
+        taker = newSnapshotTaker();
+        snapshotRequests = new SnapshotRequests(group, loop, publisher, applier, taker, snapshots);
+        compaction = new LogCompaction(snapshotRequests, replica);
+        executions = new ExecutionStage<>(
+                group,
+                loop,
+                replica,
+                frontend.proposals(),
+                replication.writer::groupBytes,
+                replication::roundTripNanos);
+    }
+
+    private WatchRegistry<R> newWatchRegistry() {
+        SnapshotMeta snapshot = snapshots.newest();
+        // The changes before this state are not told to anybody.
+        ChangeRing<R> changes = new ChangeRing<>(
+                machine.resultCodec(), group.limits().watchBytes(), snapshot == null ? 0 : snapshot.index());
+        return new WatchRegistry<>(
+                group.self(),
+                changes,
+                loop::execute,
+                frontend.reads().caughtUp(),
+                ChangeTopics.of(machine),
+                group.loop(),
+                replication.logClock.start());
+    }
+
+    private SnapshotTaker newSnapshotTaker() {
+        return new SnapshotTaker(
+                group,
+                replication.storage,
+                replica,
+                index -> loop.view().memberships().at(index),
+                replication.roles.followers()::retainedIndex,
+                replication.cache.throttle());
+    }
+
+    /**
+     * Starts the streams that execute and apply commands, take snapshots, and check the state.
+     *
+     * @param afterApply runs each time that the state has moved on, before the node's status shows that
+     */
+    void run(Runnable afterApply) {
+        loop.follow(executions.batches(), proposed -> {});
+        loop.follow(compaction.run(), adopted -> {});
+        loop.follow(applier.applied(), slice -> applied(slice, afterApply));
+        loop.follow(applier.silences(), never -> {});
+        loop.follow(taker.taken(), loop::emit);
+        loop.follow(snapshots.verifier().sound(), sound -> {});
+        loop.follow(snapshots.voiding().retries(), never -> {});
+        loop.follow(group.files().damage().publishOn(group.loop()).flux(), never -> {});
+        loop.follow(replication.storage.lostFiles(group).flux(), never -> {});
+        DivergenceDetector divergence = new DivergenceDetector(group, replication.peers::members, loop::view);
+        loop.follow(divergence.differences(digests.taken()), warned -> {});
+    }
+
+    /** Passes on what an applied entry produced: changes for watchers, and a result for its proposer. */
+    private void publish(Applied<R> applied, long index) {
+        watches.applied(index, applied.changes());
+        frontend.proposals().applied(index, applied);
+    }
+
+    /** Tells those that wait for the state that it has moved on. */
+    private void applied(Applier.Slice slice, Runnable afterApply) {
+        if (slice.isRestored()) {
+            watches.restored(applier.lastApplied(), snapshots.newest());
+        }
+        taker.applied(slice);
+        compaction.applied();
+        executions.applied(slice.last().term());
+        replication.roles.followers().announceCommit(applier.lastApplied(), watches.lastWithTopic());
+        frontend.applied(slice.last().term());
+        frontend.reads().waiters().applied(applier.lastApplied());
+        afterApply.run();
+        replication.health.applied(applier.lastApplied(), loop.view());
+        replication.publisher.applied(applier.lastApplied());
+    }
+}
