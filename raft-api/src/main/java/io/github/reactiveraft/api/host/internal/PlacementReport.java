@@ -75,44 +75,7 @@ public record PlacementReport(
             Optional<String> problem,
             SortedSet<NodeId> readyLearners,
             SortedSet<NodeId> requiredVoters)
-            implements GroupStatus {
-        /** One in which all preferred leaders must vote. */
-        public Group(
-                GroupId id,
-                GroupSpec spec,
-                Optional<ClusterId> clusterId,
-                SortedSet<NodeId> hosts,
-                SortedSet<NodeId> targetHosts,
-                SortedSet<NodeId> readyHosts,
-                LeaderChange leader,
-                Optional<String> problem,
-                SortedSet<NodeId> readyLearners) {
-            this(
-                    id,
-                    spec,
-                    clusterId,
-                    hosts,
-                    targetHosts,
-                    readyHosts,
-                    leader,
-                    problem,
-                    readyLearners,
-                    spec.preferredLeaders());
-        }
-
-        /** One without ready learners. */
-        public Group(
-                GroupId id,
-                GroupSpec spec,
-                Optional<ClusterId> clusterId,
-                SortedSet<NodeId> hosts,
-                SortedSet<NodeId> targetHosts,
-                SortedSet<NodeId> readyHosts,
-                LeaderChange leader,
-                Optional<String> problem) {
-            this(id, spec, clusterId, hosts, targetHosts, readyHosts, leader, problem, Collections.emptySortedSet());
-        }
-    }
+            implements GroupStatus {}
 
     @Override
     public Optional<GroupStatus> mainGroup() {
@@ -197,15 +160,7 @@ public record PlacementReport(
                         in.optional().map(Fields::unescape));
                 hosts.put(host.id(), host);
             } else if (type.equals("group")) {
-                Group group = new Group(
-                        GroupId.parse(in.text()),
-                        GroupSpec.parse(in.text()),
-                        in.optional().map(ClusterId::parse),
-                        in.hosts(),
-                        in.hosts(),
-                        in.hosts(),
-                        new LeaderChange(in.number(), in.optional().map(NodeId::of)),
-                        in.optional().map(Fields::unescape));
+                Group group = plainGroup(in);
                 groups.put(group.id().name(), in.hasMore() ? withFullSpec(group, in) : group);
             } else if (type.equals(Problem.LINE)) {
                 found.add(Problem.decode(in));
@@ -220,6 +175,23 @@ public record PlacementReport(
                 first.hasMore() && first.flag(),
                 first.hasMore() ? first.text() : "main",
                 found);
+    }
+
+    /** Reads the fields that every line of a group has. */
+    private static Group plainGroup(Fields in) {
+        GroupId id = GroupId.parse(in.text());
+        GroupSpec spec = GroupSpec.parse(in.text());
+        return new Group(
+                id,
+                spec,
+                in.optional().map(ClusterId::parse),
+                in.hosts(),
+                in.hosts(),
+                in.hosts(),
+                new LeaderChange(in.number(), in.optional().map(NodeId::of)),
+                in.optional().map(Fields::unescape),
+                Collections.emptySortedSet(),
+                spec.preferredLeaders());
     }
 
     private static Group withFullSpec(Group plain, Fields in) {

@@ -143,7 +143,8 @@ public final class SingleGroupReport {
                 named(member -> member.isReady() && voters.contains(member.id())),
                 leader,
                 diagnosis.isHealthy() ? Optional.empty() : Optional.of("Group " + name + ": " + diagnosis.sentence()),
-                named(member -> member.isReady() && learners.contains(member.id())));
+                named(member -> member.isReady() && learners.contains(member.id())),
+                spec.preferredLeaders());
         boolean isWell = diagnosis.isHealthy() && seen.stream().allMatch(Seen::isReady);
         return new PlacementReport(hosts, new TreeMap<>(Map.of(name, group)), isWell, false, true, name, List.of());
     }
