@@ -18,7 +18,7 @@ import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** Three members and a remote client of their first leader, with a round trip of 150 ms between any two of them. */
+/** Three members and a remote client of their first leader, with the same round trip between any two of them. */
 final class FarCluster<C, Q, R> implements AutoCloseable {
 
     static final Duration ROUND_TRIP = Duration.ofMillis(150);
@@ -27,7 +27,14 @@ final class FarCluster<C, Q, R> implements AutoCloseable {
     final SimCluster<C, Q, R> sim;
     final RaftClient<C, Q, R> remote;
 
+    private final Duration roundTrip;
+
     FarCluster(Supplier<StateMachine<C, Q, R>> machines, Consumer<ClusterSpec> more) {
+        this(ROUND_TRIP, machines, more);
+    }
+
+    FarCluster(Duration roundTrip, Supplier<StateMachine<C, Q, R>> machines, Consumer<ClusterSpec> more) {
+        this.roundTrip = roundTrip;
         sim = SimCluster.of(
                 machines,
                 spec -> more.accept(
@@ -39,6 +46,7 @@ final class FarCluster<C, Q, R> implements AutoCloseable {
         }
         sim.startAll();
         sim.advance(Duration.ofSeconds(10));
+        await(() -> IntStream.range(0, sim.size()).anyMatch(sim::isLeader));
         NodeId client = NodeId.of("c1");
         NodeId leader = sim.id(leaderNumber());
         remote = sim.network().client(machines.get(), client, List.of(leader));
@@ -46,8 +54,8 @@ final class FarCluster<C, Q, R> implements AutoCloseable {
     }
 
     private void moveApart(NodeId one, NodeId other) {
-        sim.network().link(one, other).latency(ROUND_TRIP.dividedBy(2), Duration.ZERO);
-        sim.network().link(other, one).latency(ROUND_TRIP.dividedBy(2), Duration.ZERO);
+        sim.network().link(one, other).latency(roundTrip.dividedBy(2), Duration.ZERO);
+        sim.network().link(other, one).latency(roundTrip.dividedBy(2), Duration.ZERO);
     }
 
     int leaderNumber() {
@@ -101,7 +109,7 @@ final class FarCluster<C, Q, R> implements AutoCloseable {
         return Mono.defer(() -> {
             long begin = sim.simulation().nanos();
             return call.then(
-                    Mono.fromSupplier(() -> (double) (sim.simulation().nanos() - begin) / ROUND_TRIP.toNanos()));
+                    Mono.fromSupplier(() -> (double) (sim.simulation().nanos() - begin) / roundTrip.toNanos()));
         });
     }
 
