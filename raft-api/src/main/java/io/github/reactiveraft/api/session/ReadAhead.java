@@ -15,6 +15,7 @@ public final class ReadAhead<T> {
     /** What may wait for one subscriber, beside the change that exceeds it. */
     static final int MOST_BYTES = 8 << 20;
 
+    /** The demand with which a watch begins. */
     static final int FIRST_COUNT = 256;
 
     /** For a long run of small changes, so that their rate does not depend on the round trip. */

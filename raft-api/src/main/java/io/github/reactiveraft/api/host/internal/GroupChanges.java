@@ -92,6 +92,7 @@ final class GroupChanges {
     }
 
     Flux<Placement> move(GroupSpec spec) {
+        // The two flags tell the catalog that this client sees a group's roles, and its preferred zone.
         return submitSpec("update", spec, true, true)
                 .onErrorMap(RaftException.NewerVersion.class, held -> PlainSpecs.needsUpgrade(spec, held))
                 .thenMany(

@@ -9,6 +9,7 @@ import java.util.Set;
 /** Clients of earlier releases do not see all roles of a group, so their moves would drop those. */
 final class LegacyMove {
 
+    /** Releases 0.4 and 0.5 write "update", the spec and one flag. */
     private static final int OLDER_UPDATE_WORDS = 3;
 
     private LegacyMove() {}

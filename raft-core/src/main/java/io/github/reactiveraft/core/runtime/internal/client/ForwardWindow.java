@@ -120,7 +120,11 @@ final class ForwardWindow {
         drain(false);
     }
 
-    /** One thread at a time sends, outside the lock, so that commands keep their order. */
+    /**
+     * One thread at a time sends, outside the lock, so that commands keep their order.
+     *
+     * @param isDrainer whether the caller has become that thread already
+     */
     private void drain(boolean isDrainer) {
         for (Slot slot = next(isDrainer); slot != null; slot = next(true)) {
             send(slot);
@@ -379,6 +383,7 @@ final class ForwardWindow {
             this.leader = leader;
         }
 
+        /** Whether the request is overdue, as {@link Link#send} defines it. Each call begins a new period. */
         @Override
         public boolean getAsBoolean() {
             synchronized (ForwardWindow.this) {

@@ -35,7 +35,7 @@ public final class PeerRequestSizer {
     private long overtaking;
 
     /** The time of the fastest answer to data. */
-    private long shortest = Long.MAX_VALUE;
+    private long fastestWithData = Long.MAX_VALUE;
     /** When the latest request without data was sent that was not delayed: all data before it had arrived. */
     private long clearedAt;
 
@@ -72,7 +72,7 @@ public final class PeerRequestSizer {
 
     /** How long an answer takes without a queue, as far as that is known; else 0. */
     public long shortestNanos() {
-        return Math.max(latency, shortest == Long.MAX_VALUE ? 0 : shortest);
+        return Math.max(latency, fastestWithData == Long.MAX_VALUE ? 0 : fastestWithData);
     }
 
     /** Data arrived. If that took long, the connection or the peer's disk is slow: a request without data tells. */
@@ -82,7 +82,7 @@ public final class PeerRequestSizer {
 
     /** The same, if it is known how many bytes were in flight with these data. */
     public void answered(int byteCount, long sentAt, long bytesInFlight) {
-        shortest = Math.min(shortest, time.nanos() - sentAt);
+        fastestWithData = Math.min(fastestWithData, time.nanos() - sentAt);
         if (isDelayed(sentAt) && clearedAt - sentAt <= 0) {
             needsProbe = true;
             inTimeCount = 0;

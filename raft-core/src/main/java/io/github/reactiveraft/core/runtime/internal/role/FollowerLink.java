@@ -135,7 +135,10 @@ final class FollowerLink {
         };
     }
 
-    /** How long the latest heartbeat took that had no entries ahead of it, and so no disk; 0 before the first. */
+    /**
+     * How long the latest heartbeat that had no entries ahead of it, and so no disk, took to be answered or to fail; 0
+     * before the first.
+     */
     long heartbeatNanos() {
         return heartbeatNanos;
     }

@@ -188,7 +188,6 @@ public final class SnapshotFetcher {
         PeerRequestSizer size =
                 new PeerRequestSizer(group.limits().batchBytes(), FetchWindow.MIN_COUNT, group.timing(), group.time());
         AtomicLong next = new AtomicLong(from);
-
         return Flux.defer(() -> next.get() == from ? first(fetch, from, size) : rest(fetch, next.get(), size))
                 .doOnNext(taken -> next.set(taken.end()))
                 .repeat(() -> next.get() < fetch.byteCount())

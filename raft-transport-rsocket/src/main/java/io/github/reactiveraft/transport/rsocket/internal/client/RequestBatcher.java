@@ -38,6 +38,8 @@ final class RequestBatcher {
     static final Duration MAX_HOLD = Duration.ofMillis(50);
 
     private static final int FREE_COUNT = 2;
+
+    /** While fewer requests are in flight, a full batch does not wait for the pacing. */
     private static final int FREE_COUNT_IF_FULL = 8;
 
     /** The items in flight. Commands and reads have a batcher each, and together stay within a member's limit. */
@@ -53,7 +55,7 @@ final class RequestBatcher {
     private final Runnable wake = this::sendDue;
 
     // All guarded by this.
-    private final Deque<Load> full = new ArrayDeque<>();
+    private final Deque<ClosedBatch> full = new ArrayDeque<>();
     private List<Item> filling = new ArrayList<>();
     private int fillingBytes;
     private int inFlight;
@@ -89,8 +91,8 @@ final class RequestBatcher {
         this.holdTimer = holdTimer;
     }
 
-    /** A batch, with the size that it had before any item was cancelled. */
-    private record Load(List<Item> items, int itemCount, int byteCount) {}
+    /** A batch that takes no more items, with the size that it had before any item was cancelled. */
+    private record ClosedBatch(List<Item> items, int itemCount, int byteCount) {}
 
     /** A request with its subscriber. */
     static final class Item extends Operators.MonoSubscriber<Bytes, Bytes> {
@@ -150,16 +152,16 @@ final class RequestBatcher {
 
     /** Cancelled requests count against no limit, so they must not pile up while a connection stalls. */
     private void closeFilling() {
-        full.forEach(load -> load.items().removeIf(Item::isCancelled));
-        full.removeIf(load -> load.items().isEmpty());
+        full.forEach(batch -> batch.items().removeIf(Item::isCancelled));
+        full.removeIf(batch -> batch.items().isEmpty());
         full.add(takeFilling());
     }
 
-    private Load takeFilling() {
-        Load load = new Load(filling, filling.size(), fillingBytes);
+    private ClosedBatch takeFilling() {
+        ClosedBatch batch = new ClosedBatch(filling, filling.size(), fillingBytes);
         filling = new ArrayList<>();
         fillingBytes = 0;
-        return load;
+        return batch;
     }
 
     private boolean canSend() {
@@ -205,13 +207,13 @@ final class RequestBatcher {
     }
 
     private void sendNow() {
-        for (Load load = next(); load != null; load = next()) {
-            send(load);
+        for (ClosedBatch batch = next(); batch != null; batch = next()) {
+            send(batch);
         }
     }
 
-    private void send(Load load) {
-        List<Item> items = load.items();
+    private void send(ClosedBatch batch) {
+        List<Item> items = batch.items();
         items.removeIf(Item::isCancelled);
         long sentAt = pacing.sent();
         Mono<Void> sent =
@@ -219,7 +221,7 @@ final class RequestBatcher {
         if (items.size() > 1 && busyCount.get() > 1) {
             sent = sent.doOnTerminate(hold()::dispose);
         }
-        sent.subscribe(ignored -> {}, failure -> answered(load), () -> answered(load));
+        sent.subscribe(ignored -> {}, failure -> answered(batch), () -> answered(batch));
     }
 
     /** Holds the next batch back until the timer ends, or the result is disposed. */
@@ -231,7 +233,7 @@ final class RequestBatcher {
     }
 
     /** The next batch, which then counts as in flight; or null, and then the caller is the sender no more. */
-    private synchronized @Nullable Load next() {
+    private synchronized @Nullable ClosedBatch next() {
         if (!canSend()) {
             hasSender = false;
             return null;
@@ -239,16 +241,16 @@ final class RequestBatcher {
         if (inFlight++ == 0) {
             busyCount.incrementAndGet();
         }
-        Load load = full.isEmpty() ? takeFilling() : full.remove();
-        inFlightItems += load.itemCount();
-        inFlightBytes += load.byteCount();
-        return load;
+        ClosedBatch batch = full.isEmpty() ? takeFilling() : full.remove();
+        inFlightItems += batch.itemCount();
+        inFlightBytes += batch.byteCount();
+        return batch;
     }
 
-    private void answered(Load load) {
+    private void answered(ClosedBatch batch) {
         sendAfter(() -> {
-            inFlightItems -= load.itemCount();
-            inFlightBytes -= load.byteCount();
+            inFlightItems -= batch.itemCount();
+            inFlightBytes -= batch.byteCount();
             if (--inFlight == 0) {
                 busyCount.decrementAndGet();
             }
