@@ -142,6 +142,19 @@ class RoundTripBudgetTest {
     }
 
     @Test
+    void serviceDoesSoAlsoWhileAMemberIsDown() {
+        try (var far = new FarCluster<>(SERVICE::machine, spec -> {})) {
+            far.sim.kill(far.leaderNumber());
+            far.sim.advance(Duration.ofSeconds(10));
+            ServiceClient onLeader =
+                    ServiceClient.of(far.leader(), far.sim.simulation().scheduler());
+
+            assertThat(far.roundTripsUnderLoad(() -> onLeader.submit(new Add(1))))
+                    .isLessThan(1.1);
+        }
+    }
+
+    @Test
     void consumerGetsAnEventSoonAndABacklogFast() {
         try (var far = new FarCluster<>(SERVICE::machine, spec -> {})) {
             ServiceClient onLeader =

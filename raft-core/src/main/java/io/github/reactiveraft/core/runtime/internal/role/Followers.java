@@ -92,9 +92,13 @@ public final class Followers {
     public long roundTripNanos(Membership membership) {
         long negated = new Quorum(membership).agreedIndex(node -> {
             ReplicationPipeline pipeline = pipelines.get(node);
-            return pipeline == null ? 0 : -pipeline.link().heartbeatNanos();
+            if (pipeline == null) {
+                return 0;
+            }
+            // A heartbeat to a member that is down may fail at once, or may never have been sent.
+            return pipeline.link().isAnswering() ? -pipeline.link().heartbeatNanos() : -Long.MAX_VALUE;
         });
-        return -negated;
+        return negated == -Long.MAX_VALUE ? 0 : -negated;
     }
 
     /** The index behind which the log must stay for followers that catch up; very high if none does. */
