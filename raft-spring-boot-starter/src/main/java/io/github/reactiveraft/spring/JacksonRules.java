@@ -17,8 +17,8 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.MethodInvoker;
 
 /**
- * Asks a mapper of the application which components of a record it would write or read, and with which settings.
- * It uses reflection, because the application may have Jackson 2, Jackson 3 or neither.
+ * Asks a mapper of the application which components of a record it would write or read, and with which settings. It
+ * uses reflection, because the application may have Jackson 2, Jackson 3 or neither.
  */
 final class JacksonRules {
 

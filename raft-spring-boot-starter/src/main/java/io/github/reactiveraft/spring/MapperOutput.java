@@ -27,8 +27,8 @@ import org.springframework.util.ReflectionUtils;
 
 /**
  * Lets the application's mapper write each value. Serializers, filters and views can omit anything, even depending on
- * the value, so only the output tells what is shown. Which form a shown value has is up to {@link MapperSerializers}: the
- * output takes the place of the service's form exactly where the application has declared one. For any thread.
+ * the value, so only the output tells what is shown. Which form a shown value has is up to {@link MapperSerializers}:
+ * the output takes the place of the service's form exactly where the application has declared one. For any thread.
  */
 final class MapperOutput {
 

@@ -122,7 +122,9 @@ final class MapperSerializers {
             Object content = ClassUtils.hasMethod(serializer.getClass(), "getContentSerializer")
                     ? ask(serializer, "getContentSerializer")
                     : field(serializer, "_valueSerializer").orElse(null);
-            return hasOwnFilter(serializer, container) ? declared() : new Place(call(type, "getContentType"), property, content);
+            return hasOwnFilter(serializer, container)
+                    ? declared()
+                    : new Place(call(type, "getContentType"), property, content);
         }
 
         private boolean hasDeclaredKeys(Object serializer) {
@@ -145,7 +147,8 @@ final class MapperSerializers {
     }
 
     Place root(Object value) {
-        return roots.computeIfAbsent(value.getClass(), type -> new Place(call(mapper, "constructType", type), null, null));
+        return roots.computeIfAbsent(
+                value.getClass(), type -> new Place(call(mapper, "constructType", type), null, null));
     }
 
     Place content(Form container) {
@@ -201,7 +204,10 @@ final class MapperSerializers {
 
     /** Constants that share a name mask each other. */
     private boolean sharesNames(Class<?> constants) {
-        return Stream.of(constants.getEnumConstants()).<@Nullable Object>map(written).distinct().count()
+        return Stream.of(constants.getEnumConstants())
+                        .<@Nullable Object>map(written)
+                        .distinct()
+                        .count()
                 < constants.getEnumConstants().length;
     }
 

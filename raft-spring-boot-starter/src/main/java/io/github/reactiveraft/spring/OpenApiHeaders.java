@@ -46,7 +46,8 @@ final class OpenApiHeaders implements GlobalOperationCustomizer, GlobalOpenApiCu
         }
         for (PathItem path : api.getPaths().values()) {
             for (Operation operation : path.readOperations()) {
-                if (operation.getExtensions() != null && operation.getExtensions().containsKey(MARK)) {
+                if (operation.getExtensions() != null
+                        && operation.getExtensions().containsKey(MARK)) {
                     operation.getExtensions().remove(MARK);
                     addHeaders(operation, path, api);
                 }

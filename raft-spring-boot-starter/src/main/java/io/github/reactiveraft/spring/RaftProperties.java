@@ -121,8 +121,8 @@ record RaftProperties(
      *     auto runs the command without it and warns, and strict refuses it.
      * @param writeLegacyKeys Whether the outcome of a guest's request is also kept under the keys that older instances
      *     of the application look for, although the cluster has switched to feature level 4.
-     * @param unsafeUnmaskedJson Whether streams and refusals have the service's form in every field. They then leave out
-     *     only what Jackson ignores, and show what its serializers, filters and views would hide.
+     * @param unsafeUnmaskedJson Whether streams and refusals have the service's form in every field. They then leave
+     *     out only what Jackson ignores, and show what its serializers, filters and views would hide.
      */
     record Web(
             @DefaultValue("true") Boolean problemDetails,

@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Knows the serializers that Jackson 2 and 3 use if nothing is declared. Any other one may mask its value, so an unknown
- * one counts as declared.
+ * Knows the serializers that Jackson 2 and 3 use if nothing is declared. Any other one may mask its value, so an
+ * unknown one counts as declared.
  */
 final class StockSerializers {
 

@@ -59,7 +59,8 @@ final class WebJson {
      * one, with all such beans, or with a mapper that has no settings.
      */
     static WebJson of(BeanFactory beans) {
-        Environment environment = beans.getBean(ConfigurableApplicationContext.ENVIRONMENT_BEAN_NAME, Environment.class);
+        Environment environment =
+                beans.getBean(ConfigurableApplicationContext.ENVIRONMENT_BEAN_NAME, Environment.class);
         return new WebJson(
                 () -> Stream.concat(
                                 present(WEB_STACKS)

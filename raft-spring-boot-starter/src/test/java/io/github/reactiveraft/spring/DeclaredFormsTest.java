@@ -65,8 +65,12 @@ class DeclaredFormsTest {
     @Test
     void formatAppliesToEveryValue() {
         record Order(
-                @JsonFormat(pattern = "dd/MM/yyyy HH:mm", timezone = "UTC") Instant placed,
-                @JsonFormat(pattern = "dd/MM/yyyy HH:mm", timezone = "UTC") List<Optional<Instant>> seen,
+                @JsonFormat(pattern = "dd/MM/yyyy HH:mm", timezone = "UTC")
+                Instant placed,
+
+                @JsonFormat(pattern = "dd/MM/yyyy HH:mm", timezone = "UTC")
+                List<Optional<Instant>> seen,
+
                 Instant paid) {}
 
         for (Instant time : List.of(FULL_MINUTE, FULL_MINUTE.plusSeconds(12))) {
@@ -91,7 +95,8 @@ class DeclaredFormsTest {
                         .addSerializer(new LocalDateSerializer(DateTimeFormatter.BASIC_ISO_DATE))
                         .addSerializer(new ZonedDateTimeSerializer(DateTimeFormatter.ISO_LOCAL_DATE)))
                 .build();
-        Order order = new Order(Instant.EPOCH, 1, LocalDate.of(2026, 3, 4), ZonedDateTime.parse("2026-03-04T10:11Z"), 2);
+        Order order =
+                new Order(Instant.EPOCH, 1, LocalDate.of(2026, 3, 4), ZonedDateTime.parse("2026-03-04T10:11Z"), 2);
 
         assertThat(shown(mapper, order))
                 .isEqualTo("{'count':2,'day':'20260304','due':'2026-03-04','id':'1','placed':0}");
@@ -102,20 +107,30 @@ class DeclaredFormsTest {
     void serializersAndConvertersApplyToEveryValue() {
         record Order(
                 @JsonSerialize(converter = Cents.class) long total,
-                @JsonSerialize(contentConverter = Cents.class) List<Long> parts,
+
+                @JsonSerialize(contentConverter = Cents.class)
+                List<Long> parts,
+
                 @JsonSerialize(contentUsing = Text.class) Optional<Integer> floor,
                 @JsonSerialize(contentUsing = Text.class) Map<String, Integer> sizes,
                 @JsonSerialize(keyUsing = LowerKey.class) Map<String, Long> ids,
-                @JsonSerialize(using = Text.class) @JsonInclude(JsonInclude.Include.NON_DEFAULT) int uses) {}
+
+                @JsonSerialize(using = Text.class) @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+                int uses) {}
         Order order = new Order(0, List.of(0L), Optional.of(1), Map.of("a", 1), Map.of("a", Long.MAX_VALUE), 0);
 
         assertThat(shown(new JsonMapper(), order))
-                .isEqualTo("{'floor':'1','ids':{'a':9223372036854775807},'parts':[0.00],'sizes':{'a':'1'},'total':0.00}");
+                .isEqualTo(
+                        "{'floor':'1','ids':{'a':9223372036854775807},'parts':[0.00],'sizes':{'a':'1'},'total':0.00}");
     }
 
     @Test
     void stockSerializerThatAFieldNamesIsADeclaration() {
-        record Shift(@JsonSerialize(using = LocalTimeSerializer.class) LocalTime start, LocalTime end) {}
+        record Shift(
+                @JsonSerialize(using = LocalTimeSerializer.class)
+                LocalTime start,
+
+                LocalTime end) {}
 
         assertThat(shown(new JsonMapper(), new Shift(LocalTime.NOON, LocalTime.NOON)))
                 .isEqualTo("{'end':'12:00','start':'12:00:00'}");
@@ -201,7 +216,8 @@ class DeclaredFormsTest {
 
     @Test
     void ignoredFieldStaysHiddenInTheFormOfTheMapper() {
-        record Logins(@JsonSerialize(keyUsing = LowerKey.class) Map<String, List<Login>> all) {}
+        record Logins(
+                @JsonSerialize(keyUsing = LowerKey.class) Map<String, List<Login>> all) {}
 
         assertThat(shown(new JsonMapper(), new Logins(Map.of("a", List.of(new Login(1, "secret"))))))
                 .isEqualTo("{'all':{'a':[{'user':'1'}]}}");

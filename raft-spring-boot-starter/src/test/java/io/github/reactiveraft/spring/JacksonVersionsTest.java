@@ -75,8 +75,13 @@ class JacksonVersionsTest {
             @JsonUnwrapped(prefix = "to_") Optional<Id> to,
             List<Payment> payments,
             Payment last,
-            @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, include = JsonTypeInfo.As.WRAPPER_ARRAY) Id typed,
-            @JsonFormat(with = JsonFormat.Feature.ACCEPT_SINGLE_VALUE_AS_ARRAY) Set<Long> ids,
+
+            @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, include = JsonTypeInfo.As.WRAPPER_ARRAY)
+            Id typed,
+
+            @JsonFormat(with = JsonFormat.Feature.ACCEPT_SINGLE_VALUE_AS_ARRAY)
+            Set<Long> ids,
+
             List<String> tags,
             Map<Size, Optional<Id>> bySize,
             Map<Locale, Id> byLocale,
@@ -131,13 +136,39 @@ class JacksonVersionsTest {
     @MethodSource("allMappers")
     void serializersOfJacksonForScalarsAreNoDeclarations(Object mapper) {
         List<Object> scalars = List.of(
-                "a", 'a', true, (byte) 1, (short) 1, 1, BIG, 1f, 1d, BigDecimal.TEN, BigInteger.TEN, new byte[1],
-                new UUID(1, 2), Currency.getInstance("EUR"), Locale.GERMANY, URI.create("urn:a"), Size.SMALL);
+                "a",
+                'a',
+                true,
+                (byte) 1,
+                (short) 1,
+                1,
+                BIG,
+                1f,
+                1d,
+                BigDecimal.TEN,
+                BigInteger.TEN,
+                new byte[1],
+                new UUID(1, 2),
+                Currency.getInstance("EUR"),
+                Locale.GERMANY,
+                URI.create("urn:a"),
+                Size.SMALL);
         ZonedDateTime time = ZonedDateTime.parse("2026-03-04T10:11+01:00[Europe/Paris]");
         List<Object> times = List.of(
-                time, Instant.from(time), LocalDate.from(time), LocalTime.from(time), LocalDateTime.from(time),
-                OffsetTime.from(time), OffsetDateTime.from(time), MonthDay.from(time), Year.from(time),
-                YearMonth.from(time), ZoneId.from(time), ZoneOffset.from(time), Duration.ZERO, Period.ZERO);
+                time,
+                Instant.from(time),
+                LocalDate.from(time),
+                LocalTime.from(time),
+                LocalDateTime.from(time),
+                OffsetTime.from(time),
+                OffsetDateTime.from(time),
+                MonthDay.from(time),
+                Year.from(time),
+                YearMonth.from(time),
+                ZoneId.from(time),
+                ZoneOffset.from(time),
+                Duration.ZERO,
+                Period.ZERO);
         MapperSerializers serializers = new MapperSerializers(mapper, String::valueOf);
 
         assertThat(Stream.concat(scalars.stream(), mapper instanceof JsonMapper ? times.stream() : Stream.empty()))
@@ -187,7 +218,9 @@ class JacksonVersionsTest {
                 Point at,
                 Card card) {}
 
-        assertThat(shown(mapper, new Row(Optional.of(1L), Level.LOW, Map.of(Code.A, Code.A), new Point(1), new Card("1"))))
+        assertThat(shown(
+                        mapper,
+                        new Row(Optional.of(1L), Level.LOW, Map.of(Code.A, Code.A), new Point(1), new Card("1"))))
                 .isEqualTo("{'at':[1],'card':{'number':'****'},'codes':{'a':'a'},'id':'1','level':0}");
     }
 
@@ -201,9 +234,15 @@ class JacksonVersionsTest {
     void jackson2TellsItsSerializersAndFilters() {
         @JsonFilter("public")
         record Row(
-                @JsonSerialize(using = ToStringSerializer.class) int count,
-                @JsonSerialize(contentUsing = ToStringSerializer.class) Optional<Integer> floor,
-                @JsonSerialize(contentUsing = ToStringSerializer.class) List<Integer> sizes,
+                @JsonSerialize(using = ToStringSerializer.class)
+                int count,
+
+                @JsonSerialize(contentUsing = ToStringSerializer.class)
+                Optional<Integer> floor,
+
+                @JsonSerialize(contentUsing = ToStringSerializer.class)
+                List<Integer> sizes,
+
                 long id,
                 int pin) {}
         ObjectMapper mapper = new ObjectMapper()

@@ -47,9 +47,9 @@ class RepeatedRequestTest extends ApplicationFixture {
         private static final Table<String, Integer> ORDERS = Table.of("orders", String.class, Integer.class);
 
         @Bean
-        static Service service(@Value("${keys-hold:false}") boolean keysHold) {
+        static Service service(@Value("${shards:1}") int shards, @Value("${keys-hold:false}") boolean keysHold) {
             return Service.named("orders")
-                    .shards(2)
+                    .shards(shards)
                     .idempotencyKeysAcrossShards(keysHold)
                     .shardKey(ORDERS)
                     .command(
@@ -88,7 +88,7 @@ class RepeatedRequestTest extends ApplicationFixture {
     @CsvSource({"false, unknown, 200", "true, true, 422"})
     void shardsClaimProtectionOnlyIfKeysHoldAcrossThem(boolean keysHold, String protection, String elsewhere)
             throws Exception {
-        Service service = serve("raft.hosting.enabled=true raft.hosting.recipes=false keys-hold=" + keysHold)
+        Service service = serve("raft.hosting.enabled=true raft.hosting.recipes=false shards=2 keys-hold=" + keysHold)
                 .getBean(Service.class);
         List<String> orders = IntStream.range(0, 2)
                 .mapToObj(shard -> IntStream.range(0, 100)

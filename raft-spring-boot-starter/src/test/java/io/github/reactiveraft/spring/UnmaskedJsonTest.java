@@ -19,7 +19,9 @@ class UnmaskedJsonTest extends ApplicationFixture {
     private static final Unpaid UNPAID = new Unpaid(1_250, "late", "secret");
 
     record Unpaid(
-            @JsonView(String.class) @JsonSerialize(converter = DeclaredFormsTest.Cents.class) long total,
+            @JsonView(String.class) @JsonSerialize(converter = DeclaredFormsTest.Cents.class)
+            long total,
+
             @JsonView(Long.class) String note,
             @JsonIgnore String hash) {}
 
@@ -28,7 +30,10 @@ class UnmaskedJsonTest extends ApplicationFixture {
     static class Shop {
         @Bean
         Service shop() {
-            return Service.named("shop").refusal(Unpaid.class).command(Pay.class, (pay, tx) -> 0).build();
+            return Service.named("shop")
+                    .refusal(Unpaid.class)
+                    .command(Pay.class, (pay, tx) -> 0)
+                    .build();
         }
     }
 
@@ -48,7 +53,8 @@ class UnmaskedJsonTest extends ApplicationFixture {
         String json = expected.replace('\'', '"');
         Refusal refusal = new ShownRefusals(application).shown(new Refusal(UNPAID), VIEW);
 
-        assertThat(WebJson.of(application).writerOf(Unpaid.class, VIEW).apply(UNPAID)).isEqualTo(json);
+        assertThat(WebJson.of(application).writerOf(Unpaid.class, VIEW).apply(UNPAID))
+                .isEqualTo(json);
         assertThat(refusal.json()).isEqualTo(json);
     }
 }

@@ -6,8 +6,8 @@ import io.github.reactiveraft.core.replicated.Applied;
 import java.util.List;
 
 /**
- * One entry for the log. The parts of a transaction are offered as such, and not as one request, because the core
- * puts a request into one array. They still get consecutive places, since no other task runs in between.
+ * One entry for the log. The parts of a transaction are offered as such, and not as one request, because the core puts
+ * a request into one array. They still get consecutive places, since no other task runs in between.
  */
 class TransactionPart<R> extends PendingEntries<R> {
 
