@@ -140,8 +140,8 @@ class EffectsChaosTest {
             String merchant = "m" + (random.nextBoolean() ? 0 : random.nextInt(20));
             boolean derivesId = random.nextBoolean();
             return Flux.range(0, 3)
-                    .flatMap(attempt ->
-                            Mono.delay(Duration.ofMillis(random.nextInt(2) * random.nextInt(2_000)), hosts.scheduler()))
+                    .flatMap(attempt -> Mono.delay(
+                            Duration.ofMillis(random.nextBoolean() ? 0 : random.nextInt(2_000)), hosts.scheduler()))
                     .flatMap(due -> {
                         ServiceClient once = any().withIdempotencyKey("request " + number);
                         return place(once, derivesId ? once.idFor("order") : newId(), number, merchant, "CARD")

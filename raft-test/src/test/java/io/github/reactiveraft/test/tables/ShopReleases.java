@@ -18,6 +18,7 @@ import java.util.stream.IntStream;
 import reactor.core.publisher.Mono;
 
 /** Two releases of a sharded shop. The later one adds a method of payment, whose events the former cannot read. */
+@SuppressWarnings("SameNameButDifferent") // Each release has its own records with the same names.
 final class ShopReleases {
 
     /** @param shard that of the order */
