@@ -96,6 +96,24 @@ final class JacksonRules {
         return ask(describe(type), "findJsonValueAccessor") != null;
     }
 
+    /** Jackson's member for the component that stands for a whole record; null if no plain component does. */
+    @Nullable
+    Object onlyComponent(Class<?> type) {
+        Object member = ask(describe(type), "findJsonValueAccessor");
+        return member != null
+                        && annotation("findSerializer", member) == null
+                        && annotation("findSerializationConverter", member) == null
+                        && Stream.of(type.getRecordComponents())
+                                .anyMatch(component -> component.getName().equals(call(member, "getName")))
+                ? member
+                : null;
+    }
+
+    /** Whether a record writes further properties under any names, as with {@code @JsonAnyGetter}. */
+    boolean writesAnyNames(Class<?> type) {
+        return ask(describe(type), "findAnyGetter") != null;
+    }
+
     /** The formats that the configuration, the class and the property declare for a value. */
     List<JsonFormat.Value> formatsOf(Class<?> type, @Nullable Object property) {
         List<@Nullable Object> formats = new ArrayList<>();

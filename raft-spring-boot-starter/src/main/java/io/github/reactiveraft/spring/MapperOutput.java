@@ -147,6 +147,13 @@ final class MapperOutput {
                 return new Node(tree, serializers.content(found), null);
             }
             Object content = withoutTypeId(tree, found.typeId());
+            if (found.isOneValue()) {
+                return new Node(
+                        Collections.singletonMap(
+                                found.parts().keySet().iterator().next(), content),
+                        place,
+                        found);
+            }
             // If the parts cannot be told apart in the output, only the output is safe to show.
             if (value instanceof Collection<?> items) {
                 Object all = unwrapsSingleItems && items.size() == 1 ? Collections.singletonList(content) : content;

@@ -52,8 +52,13 @@ final class MapperSerializers {
      * @param isDeclared whether the application has chosen the serializer or the format
      * @param typeId where the mapper adds the name of the type; null if it adds none
      * @param parts the places of a record's properties by their names in JSON, or that of a container's content
+     * @param isOneValue whether the mapper writes the only part in place of its record
      */
-    record Form(boolean isDeclared, JsonTypeInfo.@Nullable As typeId, Map<String, Place> parts) {
+    record Form(boolean isDeclared, JsonTypeInfo.@Nullable As typeId, Map<String, Place> parts, boolean isOneValue) {
+
+        Form(boolean isDeclared, JsonTypeInfo.@Nullable As typeId, Map<String, Place> parts) {
+            this(isDeclared, typeId, parts, false);
+        }
 
         private static final String CONTENT = "";
         private static final Form DECLARED = new Form(true, null, Map.of());
@@ -83,7 +88,9 @@ final class MapperSerializers {
 
         private Form find(Object value) {
             Object serializer = serializerOf(value);
-            if (!StockSerializers.isStock(serializer, value)) {
+            if (value instanceof Record && StockSerializers.writesOneValue(serializer)) {
+                return ofOneComponent(rules.onlyComponent(value.getClass()));
+            } else if (!StockSerializers.isStock(serializer, value)) {
                 return Form.DECLARED;
             } else if (value instanceof Record) {
                 return call(serializer, "usesObjectId").equals(true)
@@ -102,6 +109,15 @@ final class MapperSerializers {
                     || formats.stream().anyMatch(MapperSerializers::hasForm)
                     || (value instanceof Enum<?> constant && sharesNames(constant.getDeclaringClass()));
             return new Form(isDeclared, null, Map.of());
+        }
+
+        /** The formats of the property apply to that component. */
+        private Form ofOneComponent(@Nullable Object member) {
+            if (member == null) {
+                return Form.DECLARED;
+            }
+            Place component = new Place(call(member, "getType"), property, null);
+            return new Form(false, typeId(), Map.of((String) call(member, "getName"), component), true);
         }
 
         /** An unwrapping serializer has other names for the properties, so the plain one takes its place. */
@@ -129,8 +145,10 @@ final class MapperSerializers {
 
         private boolean hasDeclaredKeys(Object serializer) {
             Class<?> keys = (Class<?>) call(call(type, "getKeyType"), "getRawClass");
-            return !StockSerializers.isStockForKeys(call(serializer, "getKeySerializer"))
-                    || (keys.isEnum() && sharesNames(keys));
+            Object ofKeys = call(serializer, "getKeySerializer");
+            boolean isStock = StockSerializers.isStockForKeys(ofKeys)
+                    || (keys.isEnum() && StockSerializers.writesOneValue(ofKeys));
+            return !isStock || (keys.isEnum() && sharesNames(keys));
         }
 
         private JsonTypeInfo.@Nullable As typeId() {
@@ -162,13 +180,13 @@ final class MapperSerializers {
     }
 
     private Map<String, Place> properties(Object serializer, Object record) {
-        boolean isFiltered = hasOwnFilter(serializer, record);
+        boolean mayBeReplaced = hasOwnFilter(serializer, record) || rules.writesAnyNames(record.getClass());
         Map<String, String> components = new HashMap<>();
         rules.propertiesOf(record.getClass()).forEach((component, found) -> components.put(found.name(), component));
         Map<String, Place> places = new HashMap<>();
         ((Iterator<?>) call(serializer, "properties")).forEachRemaining(writer -> {
             String name = (String) call(writer, "getName");
-            Place place = isFiltered ? declared() : placeOf(writer, components.get(name));
+            Place place = mayBeReplaced ? declared() : placeOf(writer, components.get(name));
             places.merge(name, place, (one, other) -> declared());
         });
         return places;

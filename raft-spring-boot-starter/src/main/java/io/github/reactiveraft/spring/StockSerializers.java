@@ -35,6 +35,12 @@ final class StockSerializers {
                         .allMatch(STOCK_FORMATS::contains);
     }
 
+    /** Whether it writes what {@code @JsonValue} marks. */
+    static boolean writesOneValue(Object serializer) {
+        return isOfJackson(serializer.getClass())
+                && serializer.getClass().getSimpleName().equals("JsonValueSerializer");
+    }
+
     static boolean isStockForKeys(Object serializer) {
         return isOfJackson(serializer.getClass())
                 && serializer.getClass().getName().matches(".*(KeySerializer|KeySerializers\\$\\w+)");
@@ -66,7 +72,7 @@ final class StockSerializers {
         } else if (value instanceof Optional) {
             return "Optional|Jdk8Optional";
         } else if (value instanceof Enum) {
-            return "Enum";
+            return "Enum|JsonValue";
         } else if (value instanceof byte[]) {
             return "ByteArray";
         }

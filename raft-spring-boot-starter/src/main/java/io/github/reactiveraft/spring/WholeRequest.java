@@ -1,10 +1,17 @@
 package io.github.reactiveraft.spring;
 
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.ProblemDetail;
+import org.springframework.objenesis.Objenesis;
+import org.springframework.objenesis.SpringObjenesis;
+import org.springframework.util.ReflectionUtils;
 
 /**
  * What an error says about the other commands of its request, whoever has made that error. It only adds to an answer.
@@ -14,6 +21,7 @@ final class WholeRequest {
 
     static final String FIELD = "mayHaveChanged";
     private static final String HEADER = "May-Have-Changed";
+    private static final Objenesis WITHOUT_CONSTRUCTOR = new SpringObjenesis();
 
     private WholeRequest() {}
 
@@ -31,11 +39,18 @@ final class WholeRequest {
     }
 
     /**
-     * Adds the field to a copy, because an application may answer many requests with one object. A subclass cannot be
-     * copied, so it gets the field itself.
+     * Adds the field to a copy, because an application may answer many requests with one object, also of a subclass.
      */
     static ProblemDetail withField(ProblemDetail problem) {
-        ProblemDetail whole = problem.getClass() == ProblemDetail.class ? copyOf(problem) : problem;
+        List<Field> fields = new ArrayList<>();
+        ReflectionUtils.doWithFields(
+                problem.getClass(), fields::add, field -> !Modifier.isStatic(field.getModifiers()));
+        if (!fields.stream().allMatch(Field::trySetAccessible)) {
+            // Its module does not open it, so the answer has only the header.
+            return problem;
+        }
+        ProblemDetail whole = WITHOUT_CONSTRUCTOR.newInstance(problem.getClass());
+        fields.forEach(field -> ReflectionUtils.setField(field, whole, ReflectionUtils.getField(field, problem)));
         Map<String, Object> properties = new LinkedHashMap<>();
         if (problem.getProperties() != null) {
             properties.putAll(problem.getProperties());
@@ -43,14 +58,5 @@ final class WholeRequest {
         properties.put(FIELD, true);
         whole.setProperties(properties);
         return whole;
-    }
-
-    private static ProblemDetail copyOf(ProblemDetail problem) {
-        ProblemDetail copy = ProblemDetail.forStatus(problem.getStatus());
-        copy.setType(problem.getType());
-        copy.setTitle(problem.getTitle());
-        copy.setDetail(problem.getDetail());
-        copy.setInstance(problem.getInstance());
-        return copy;
     }
 }

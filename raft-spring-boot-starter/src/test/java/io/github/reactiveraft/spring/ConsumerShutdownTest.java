@@ -53,7 +53,7 @@ class ConsumerShutdownTest extends ApplicationFixture {
     }
 
     @Test
-    void shutdownLetsTheRunningEffectEndAndReleasesTheLease() throws InterruptedException {
+    void shutdownReleasesTheLeaseAfterTheRunningEffectButKeepsItsEvent() throws InterruptedException {
         String properties = node(1, 1) + " raft.warm-up=false";
         ConfigurableApplicationContext first = start(properties, Least.class, Mail.class, Worker.class);
         first.getBean(ServiceClient.class).submit(new Send()).block(LIMIT);
@@ -64,6 +64,6 @@ class ConsumerShutdownTest extends ApplicationFixture {
 
         ServiceClient restarted = start(properties, Least.class, Mail.class).getBean(ServiceClient.class);
         assertThat(restarted.read(new BuiltIn.GetBacklog("mailer")).block(LIMIT))
-                .matches(backlog -> backlog.waiting() == 0 && !backlog.leased());
+                .matches(backlog -> backlog.waiting() == 1 && !backlog.leased());
     }
 }

@@ -3,10 +3,12 @@ package io.github.reactiveraft.spring;
 import static io.github.reactiveraft.spring.MapperOutputTest.shown;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.annotation.JsonAnyGetter;
 import com.fasterxml.jackson.annotation.JsonFilter;
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonValue;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -212,6 +214,52 @@ class DeclaredFormsTest {
                     .writeStringProperty("hash", login.hash())
                     .writeEndObject();
         }
+    }
+
+    enum Size {
+        SMALL,
+        LARGE;
+
+        @JsonValue
+        String code() {
+            return this == SMALL ? "s" : "l";
+        }
+    }
+
+    @Test
+    void jsonValueChangesTheFormOnlyIfItMayMask() {
+        record Id(@JsonValue long value) {}
+        record Secret(
+                @JsonValue @JsonSerialize(using = Text.class)
+                long value) {}
+        record Card(String number) {
+            @JsonValue
+            @SuppressWarnings("unused") // Jackson calls it.
+            String end() {
+                return number.substring(2);
+            }
+        }
+        record Order(Id id, Size size, Map<Size, Id> parts, Card card, Secret secret) {}
+        Id large = new Id(9_007_199_254_740_993L);
+
+        assertThat(shown(
+                        new JsonMapper(),
+                        new Order(large, Size.SMALL, Map.of(Size.LARGE, new Id(1)), new Card("1234"), new Secret(5))))
+                .isEqualTo(
+                        "{'card':'34','id':{'value':'9007199254740993'},'parts':{'LARGE':{'value':1}},'secret':'5','size':'SMALL'}");
+    }
+
+    @Test
+    void anyGetterMayMaskAField() {
+        record Contact(String mail) {
+            @JsonAnyGetter
+            @SuppressWarnings("unused") // Jackson calls it.
+            Map<String, String> masks() {
+                return Map.of("mail", "***");
+            }
+        }
+
+        assertThat(shown(new JsonMapper(), new Contact("secret"))).isEqualTo("{'mail':'***'}");
     }
 
     @Test

@@ -5,8 +5,31 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.webmvc.error.DefaultErrorAttributes;
+import org.springframework.http.ProblemDetail;
 
 class ErrorPageFieldTest {
+
+    static final class CodedProblem extends ProblemDetail {
+        private static final long serialVersionUID = 1L;
+
+        final String code;
+
+        CodedProblem(String code) {
+            super(402);
+            this.code = code;
+        }
+    }
+
+    @Test
+    void sharedProblemOfASubclassStaysAsItIs() {
+        CodedProblem shared = new CodedProblem("unpaid");
+
+        CodedProblem whole = (CodedProblem) WholeRequest.withField(shared);
+
+        assertThat(whole.code + " " + whole.getStatus() + " " + whole.getProperties())
+                .isEqualTo("unpaid 402 {mayHaveChanged=true}");
+        assertThat(shared.getProperties()).isNull();
+    }
 
     static class Open extends DefaultErrorAttributes {}
 

@@ -221,7 +221,7 @@ class JacksonVersionsTest {
         assertThat(shown(
                         mapper,
                         new Row(Optional.of(1L), Level.LOW, Map.of(Code.A, Code.A), new Point(1), new Card("1"))))
-                .isEqualTo("{'at':[1],'card':{'number':'****'},'codes':{'a':'a'},'id':'1','level':0}");
+                .isEqualTo("{'at':[1],'card':{'number':'****'},'codes':{'A':'A'},'id':'1','level':0}");
     }
 
     @Test

@@ -81,7 +81,8 @@ class WebJsonTest {
                         .writerOf(Pair.class)
                         .apply(pair)
                         .replace('"', '\''))
-                .isEqualTo("{'card':'42','more':{'age':2},'one':{'name':'bob'},'other':{'email':'b@','name':'bob'}}");
+                .isEqualTo(
+                        "{'card':{'shown':'42'},'more':{'age':2},'one':{'name':'bob'},'other':{'email':'b@','name':'bob'}}");
     }
 
     @Test
