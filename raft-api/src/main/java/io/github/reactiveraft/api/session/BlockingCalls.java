@@ -5,9 +5,12 @@ import static reactor.core.publisher.Sinks.EmitFailureHandler.FAIL_FAST;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import reactor.core.Disposable;
+import reactor.core.Disposables;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 import reactor.core.scheduler.Scheduler;
@@ -75,9 +78,35 @@ public final class BlockingCalls {
             List<BlockingCalls> all = enclosing(context);
             return all.isEmpty()
                     ? Mono.error(new IllegalStateException(withoutLease))
-                    : Mono.defer(() -> BlockingCalls.<T>outcome(call, all))
-                            .subscribeOn(all.get(0).threads.get());
+                    : BlockingCalls.<T>on(all.get(0).threads.get(), () -> outcome(call, all));
         });
+    }
+
+    /**
+     * Unlike {@code subscribeOn}, this keeps the worker until a cancelled call has returned. Otherwise a pool would
+     * take its thread for an idle one, and other calls would wait behind it.
+     */
+    private static <T> Mono<T> on(Scheduler threads, Supplier<Mono<T>> call) {
+        return Mono.<Mono<T>>create(sink -> {
+                    Scheduler.Worker worker = threads.createWorker();
+                    AtomicBoolean isTaken = new AtomicBoolean();
+                    Disposable.Swap task = Disposables.swap();
+                    sink.onCancel(task).onDispose(() -> {
+                        if (isTaken.compareAndSet(false, true)) {
+                            worker.dispose();
+                        }
+                    });
+                    task.replace(worker.schedule(() -> {
+                        if (isTaken.compareAndSet(false, true)) {
+                            try {
+                                sink.success(call.get());
+                            } finally {
+                                worker.dispose();
+                            }
+                        }
+                    }));
+                })
+                .flatMap(outcome -> outcome);
     }
 
     private static <T> Mono<T> outcome(Callable<? extends @Nullable T> call, List<BlockingCalls> all) {
