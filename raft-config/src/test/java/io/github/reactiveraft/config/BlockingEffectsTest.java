@@ -3,6 +3,7 @@ package io.github.reactiveraft.config;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.reactiveraft.api.RaftNode;
+import io.github.reactiveraft.api.session.BlockingCalls;
 import io.github.reactiveraft.processes.FreePorts;
 import io.github.reactiveraft.tables.Command;
 import io.github.reactiveraft.tables.Delivery;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import reactor.core.Disposable;
 import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Scheduler;
 import reactor.core.scheduler.Schedulers;
 
 /** Blocking effects that ignore an interruption, on a real node with real threads. */
@@ -112,6 +114,26 @@ class BlockingEffectsTest {
                 .subscribe();
 
         assertNothingOvertakesTheCallFor(2);
+    }
+
+    @Test
+    void cancelledCallKeepsItsThread() throws InterruptedException {
+        Scheduler pool = Schedulers.newBoundedElastic(2, 10, "calls");
+        BlockingCalls calls = new BlockingCalls(() -> {}, () -> pool, Schedulers.immediate());
+        Disposable hung = write(new Delivery<>("1", new Changed("o1", "paid")))
+                .contextWrite(calls::enclose)
+                .subscribe();
+        begun.await();
+        hung.dispose();
+
+        for (int call = 0; call < 3; call++) {
+            assertThat(DurableConsumer.blocking(() -> "returned")
+                            .contextWrite(calls::enclose)
+                            .block(Duration.ofSeconds(20)))
+                    .isEqualTo("returned");
+        }
+        assertThat(written).isEmpty();
+        pool.dispose();
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.github.reactiveraft.tables;
 
 import io.github.reactiveraft.api.session.BlockingCalls;
 import io.github.reactiveraft.api.session.UserCodeGuard;
+import io.github.reactiveraft.tables.internal.client.EffectContext;
 import io.github.reactiveraft.tables.internal.json.OrderingKey;
 import java.util.Objects;
 import java.util.Optional;
@@ -35,7 +36,8 @@ public final class DurableConsumer<E> {
     /**
      * Returns this consumer with an ordering key: only events with equal values in the given field must keep their
      * order. An event that fails, is slow, or cannot be read by the running release then holds up only the later events
-     * with its key. Any release may add, change or remove the key, and it also applies to the events that already wait.
+     * with its key. An event in which the field is empty or has its default keeps its order with all others. Any
+     * release may add, change or remove the key.
      *
      * <pre>{@code
      * DurableConsumer.of("payments", Charge.class).orderedBy("customer")
@@ -64,8 +66,8 @@ public final class DurableConsumer<E> {
      * }</pre>
      *
      * <p>The effect is not tried again, no later event of its key begins, and the worker does not give up its lease,
-     * before the call has returned, even if a timeout has cancelled it. Only a lease that cannot be renewed, or that an
-     * operator ends, passes on earlier. A cancellation interrupts the call's thread.
+     * before the call has returned, even if a timeout has cancelled it. Only a lease that cannot be renewed passes on
+     * earlier. A cancellation interrupts the call's thread.
      *
      * @return the result, or empty for null. Fails with {@link IllegalStateException} if the subscriber is no part of
      *     an effect, or if that has ended before the call starts
@@ -73,6 +75,20 @@ public final class DurableConsumer<E> {
     public static <T> Mono<T> blocking(Callable<? extends @Nullable T> call) {
         return UserCodeGuard.around(BlockingCalls.<T>call(
                 call, "DurableConsumer.blocking is not in an effect: return it as a part of the effect's Mono"));
+    }
+
+    /**
+     * Makes the commands of a call a part of a delivery. They are then rejected, and do not run again, if their
+     * {@link ServiceClient#submit(Command, String) keys} may have expired, as after a long pause of the process. What
+     * an effect returns is a part of its delivery anyway, so use this only where that chain is broken:
+     *
+     * <pre>{@code
+     * DurableConsumer.partOf(delivery, bank.submit(new Credit(account, 100), delivery.id())).block();
+     * }</pre>
+     */
+    public static <R> Mono<R> partOf(Delivery<?> delivery, Mono<R> call) {
+        String id = delivery.id();
+        return call.contextWrite(context -> EffectContext.binding(context, id));
     }
 
     /** The field that was passed to {@link #orderedBy}, if any. */

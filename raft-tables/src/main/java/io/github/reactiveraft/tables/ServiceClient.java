@@ -171,8 +171,7 @@ public final class ServiceClient {
 
     /**
      * Completes when the workers of this client that have been cancelled have handed their consumers over, but after 8
-     * s at most. Wait for it before you close the node or client; otherwise the next worker may begin only after 10 s,
-     * and repeats the last effects.
+     * s at most. Wait for it before you close the node or client; otherwise the next worker may begin only after 10 s.
      */
     public Mono<Void> awaitHandOver() {
         return UserCodeGuard.around(router.awaitHandOver());
@@ -202,8 +201,8 @@ public final class ServiceClient {
      * <p>A key that begins with a {@link Delivery#id} is kept for as long as its event can be delivered again. A
      * {@link HandlerException} is not kept for it, so that the event gets through once the handler is fixed. With such
      * a key, {@link RaftException.Rejected} takes the place of {@link Refusal.KeyReused} and
-     * {@link Refusal.QuotaExceeded}. Once such a key may have expired, a command that is {@link #partOf part of} that
-     * delivery is rejected. For any other, such as a late callback, the key counts as new.
+     * {@link Refusal.QuotaExceeded}. Once such a key may have expired, a command that is {@link DurableConsumer#partOf
+     * part of} that delivery is rejected. For any other, such as a late callback, the key counts as new.
      *
      * @param idempotencyKey 1 to 255 characters. All callers share the keys of a service or shard, so begin a key that
      *     a user has chosen with the id of that user
@@ -363,7 +362,8 @@ public final class ServiceClient {
      * events with equal keys keep their order, and wait for each other.
      *
      * <p>When the subscription is cancelled, no further effect begins, and another worker takes over as soon as the
-     * running ones have returned. Those that take more than 5 s are cancelled, and the other worker begins 10 s later.
+     * running ones have returned. It runs these again. Those that take more than 5 s are cancelled, and the other
+     * worker begins 10 s later.
      *
      * @param effect must not block; see {@link DurableConsumer#blocking}. It is cancelled if this process loses contact
      *     with the cluster
@@ -395,19 +395,6 @@ public final class ServiceClient {
         }
         ConsumerWorker.Parallelism<E> parallelism = new ConsumerWorker.Parallelism<>(concurrency, null);
         return UserCodeGuard.around(Mono.defer(() -> router.consume(consumer, parallelism, effect)));
-    }
-
-    /**
-     * Makes the commands of a call, through any client, a part of a delivery that this client has {@link #consume
-     * consumed}. Their {@link #submit(Command, String) keys} then stay safe for as long as the event can come again.
-     * What an effect returns is a part of its delivery anyway, so use this only where that chain is broken:
-     *
-     * <pre>{@code
-     * shop.partOf(delivery, bank.submit(new Credit(account, 100), delivery.id())).block();
-     * }</pre>
-     */
-    public <R> Mono<R> partOf(Delivery<?> delivery, Mono<R> call) {
-        return router.partOf(Objects.requireNonNull(delivery, "delivery"), call);
     }
 
     /**

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.tables.internal.json.Json;
+import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
 import io.github.reactiveraft.tables.internal.protocol.KeyOptions;
 import io.github.reactiveraft.tables.internal.protocol.KeyedCommand;
 import java.time.Duration;
@@ -124,6 +125,16 @@ class IdempotencyKeyTest {
     }
 
     @Test
+    void fullServiceStillRecordsTheTargetOfACommandThatMayRemoveRows() {
+        Member full = Member.of(builder.quota(200).build());
+        full.submit(new Pay(1, 0));
+
+        full.submit(new BuiltIn.Target(1), "k");
+
+        assertThatThrownBy(() -> full.submit(new BuiltIn.Target(2), "k")).hasMessageContaining("another command");
+    }
+
+    @Test
     void malformedKeysAreRejected() {
         String pay = "\"command\":{\"Pay\":{\"amount\":1}}";
         for (String fields : List.of(
@@ -188,7 +199,7 @@ class IdempotencyKeyTest {
     void optionsThatAnEarlierLeaderWouldIgnoreNeedTheSwitch() {
         member.executions().forEach(execution -> execution.switchedOn(3));
 
-        for (KeyOptions options : List.of(KeyOptions.NONE.keepingOneKey(), KeyOptions.NONE.withOldest(1))) {
+        for (KeyOptions options : List.of(KeyOptions.NONE.keepingOneKey(), KeyOptions.NONE.overtaking())) {
             assertThatThrownBy(() -> payWith("k", options)).matches(KeyOptions::areTooNew);
         }
     }

@@ -79,7 +79,7 @@ class ConsumerHandOverTest {
         cluster.advance(Duration.ofSeconds(2));
 
         assertThat(handedOver).isCompleted();
-        assertThat(written).containsExactly("paid", "refunded");
+        assertThat(written).containsExactly("paid", "paid", "refunded");
     }
 
     @ParameterizedTest
@@ -90,6 +90,25 @@ class ConsumerHandOverTest {
         cluster.advance(Duration.ofSeconds(17));
 
         assertThat(written).containsExactly("paid", "paid", "refunded");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void fatalErrorOfABlockingCallFailsTheAttempt(boolean isParallel) {
+        cluster.drive(shop.submit(new Change("paid"))).block();
+
+        shop.consume(
+                        isParallel ? COPIER.orderedBy("order") : COPIER,
+                        delivery -> DurableConsumer.blocking(() -> {
+                            if (written.add("tried") && written.size() == 1) {
+                                throw new NoClassDefFoundError("Driver");
+                            }
+                            return true;
+                        }))
+                .subscribe();
+        cluster.advance(Duration.ofSeconds(2));
+
+        assertThat(written).hasSize(2);
     }
 
     @Test

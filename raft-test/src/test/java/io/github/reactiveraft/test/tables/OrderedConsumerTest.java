@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.tables.Command;
+import io.github.reactiveraft.tables.Default;
 import io.github.reactiveraft.tables.Delivery;
 import io.github.reactiveraft.tables.DurableConsumer;
 import io.github.reactiveraft.tables.Service;
@@ -12,6 +13,8 @@ import io.github.reactiveraft.tables.ServiceClient;
 import io.github.reactiveraft.tables.Table;
 import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
 import io.github.reactiveraft.test.HostCluster;
+import io.github.reactiveraft.test.RaftCluster;
+import io.github.reactiveraft.test.ServiceClusters;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +32,7 @@ import reactor.test.StepVerifier;
 @Tag("slow")
 class OrderedConsumerTest {
 
-    record Charge(String merchant, int number, String note) {}
+    record Charge(@Default("") String merchant, int number, String note) {}
 
     record Emit(String merchant, int count, int noteLength) implements Command<Void> {}
 
@@ -41,17 +44,7 @@ class OrderedConsumerTest {
             DurableConsumer.of("payments", Charge.class).orderedBy("merchant");
     private static final Table<String, Integer> CREDITS = Table.of("credits", String.class, Integer.class);
     private static final Duration RETENTION = Duration.ofSeconds(5);
-    private static final Service SHOP = Service.named("shop")
-            .consumer(PAYMENTS)
-            .voidCommand(
-                    Emit.class,
-                    (emit, tx) -> IntStream.range(0, emit.count())
-                            .forEach(n -> tx.emit(new Charge(emit.merchant(), n, "x".repeat(emit.noteLength())))))
-            .voidCommand(
-                    Sales.class,
-                    (sales, tx) ->
-                            IntStream.range(0, 100).forEach(n -> tx.emit(new Charge("small " + n, sales.second(), ""))))
-            .build();
+    private static final Service SHOP = shop(PAYMENTS);
     private static final Service BANK = Service.named("bank")
             .table(CREDITS)
             .idempotencyKeyRetention(RETENTION)
@@ -71,6 +64,20 @@ class OrderedConsumerTest {
     private final List<Charge> paid = new ArrayList<>();
     private boolean isBlocked = true;
 
+    private static Service shop(DurableConsumer<Charge> consumer) {
+        return Service.named("shop")
+                .consumer(consumer)
+                .voidCommand(
+                        Emit.class,
+                        (emit, tx) -> IntStream.range(0, emit.count())
+                                .forEach(n -> tx.emit(new Charge(emit.merchant(), n, "x".repeat(emit.noteLength())))))
+                .voidCommand(
+                        Sales.class,
+                        (sales, tx) -> IntStream.range(0, 100)
+                                .forEach(n -> tx.emit(new Charge("small " + n, sales.second(), ""))))
+                .build();
+    }
+
     private ServiceClient start(Service service) {
         hosts.createGroup(service.groupSpec().withReplicas(1)).block();
         return service.client(hosts.backgroundClient(), service.name(), hosts.scheduler());
@@ -84,6 +91,12 @@ class OrderedConsumerTest {
         return isBlocked && delivery.event().merchant().equals("blocked")
                 ? Mono.error(new IllegalStateException("The account is blocked"))
                 : Mono.fromRunnable(() -> paid.add(delivery.event()));
+    }
+
+    private Mono<Integer> creditUnlessNoise(Delivery<Charge> delivery, Runnable before) {
+        return delivery.event().merchant().equals("noise")
+                ? Mono.empty()
+                : bank.submit(new Credit("a"), delivery.id()).doFirst(before);
     }
 
     @ParameterizedTest
@@ -129,21 +142,14 @@ class OrderedConsumerTest {
     void keyOfAnUnfinishedEventStaysPinnedInAnotherGroup(boolean leavesTheChain) {
         emit("blocked", 1, 0);
         emit("noise", BuiltIn.DELIVERY_WINDOW + 10, 0);
-        emit("late", 2, 0);
+        emit("late", 1, 0);
         List<Integer> credits = new ArrayList<>();
         shop.consume(PAYMENTS, 8, delivery -> {
                     String merchant = delivery.event().merchant();
                     Mono<Integer> credit = bank.submit(new Credit(merchant), delivery.id());
-                    if (merchant.equals("late") && delivery.event().number() == 1) {
-                        // A callback, which says nothing about the oldest event.
-                        return Mono.fromFuture(credit.toFuture());
-                    }
                     return merchant.equals("noise")
                             ? Mono.empty()
-                            : (leavesTheChain
-                                            ? Mono.fromFuture(shop.partOf(delivery, credit)
-                                                    .toFuture())
-                                            : credit)
+                            : (leavesTheChain ? Mono.fromFuture(credit.toFuture()) : credit)
                                     .doOnNext(count -> credits.add(merchant.equals("blocked") ? count : 1))
                                     .then(pay(delivery));
                 })
@@ -159,21 +165,73 @@ class OrderedConsumerTest {
     }
 
     @Test
-    void pinnedKeysExpireOnceTheirEventsAreFinished() {
-        List<Delivery<Charge>> seen = new ArrayList<>();
+    void stuckKeysLeaveTheMemoryToABusyOne() {
+        IntStream.range(0, 9).forEach(n -> emit("stuck " + n, 1_000, 1_000));
+        emit("busy", 2_000, 1_000);
+
+        shop.consume(
+                        PAYMENTS,
+                        16,
+                        delivery -> delivery.event().merchant().equals("busy")
+                                ? pay(delivery)
+                                : Mono.error(new IllegalStateException("The account is blocked")))
+                .subscribe();
+        hosts.advance(Duration.ofSeconds(3));
+
+        assertThat(paid).hasSize(2_000);
+    }
+
+    @Test
+    void eventsThatWereEmittedWithoutTheKeyStayWithinTheWindow() {
+        Service former = shop(DurableConsumer.of("payments", Charge.class));
+        var cluster =
+                RaftCluster.simulated(former::machine, spec -> spec.seed(1).nodes(1));
+        ServiceClient client = ServiceClusters.backgroundClient(cluster, "c1");
+        cluster.drive(client.submit(new Emit("blocked", 1, 0)).then(client.submit(new Emit("other", 10_100, 0))))
+                .block();
+
+        client.consume(PAYMENTS, 8, this::pay).subscribe();
+        cluster.advance(Duration.ofSeconds(5));
+
+        assertThat(paid).hasSize(BuiltIn.DELIVERY_WINDOW - 1);
+        cluster.close();
+    }
+
+    @Test
+    void eventWithoutTheFieldKeepsItsOrderWithAllOthers() {
+        emit("a", 1, 1);
+        emit("", 2, 2);
+        emit("b", 1, 3);
+
         shop.consume(
                         PAYMENTS,
                         8,
-                        delivery -> bank.submit(new Credit("a"), delivery.id()).doFirst(() -> seen.add(delivery)))
+                        delivery -> Mono.delay(
+                                        Duration.ofMillis(
+                                                900 / delivery.event().note().length()),
+                                        hosts.scheduler())
+                                .then(pay(delivery)))
+                .subscribe();
+        hosts.advance(Duration.ofSeconds(5));
+
+        assertThat(paid).map(charge -> charge.merchant() + charge.number()).containsExactly("a0", "0", "1", "b0");
+    }
+
+    @Test
+    void pinnedKeysExpireOnceTheirEventsAreFinished() {
+        List<Delivery<Charge>> seen = new ArrayList<>();
+        shop.consume(PAYMENTS, 8, delivery -> creditUnlessNoise(delivery, () -> seen.add(delivery)))
                 .subscribe();
         for (int round = 0; round < 2; round++) {
+            emit("noise", round * BuiltIn.DELIVERY_WINDOW, 0);
+            hosts.advance(Duration.ofSeconds(2));
             emit("a", 1, 0);
             hosts.advance(RETENTION.multipliedBy(2));
         }
         Delivery<Charge> first = seen.get(0);
         Supplier<Mono<Integer>> again = () -> bank.submit(new Credit("a"), first.id());
 
-        StepVerifier.create(hosts.drive(shop.partOf(first, again.get())))
+        StepVerifier.create(hosts.drive(DurableConsumer.partOf(first, again.get())))
                 .verifyErrorMatches(failure -> failure instanceof RaftException.Rejected
                         && String.valueOf(failure.getMessage()).contains("long ago"));
         StepVerifier.create(hosts.drive(again.get().concatWith(again.get())))
@@ -191,10 +249,12 @@ class OrderedConsumerTest {
                         delivery -> delivery.event().merchant().equals("report")
                                 ? bank.submit(new Credit("settled"), ids.get(0) + "-settled")
                                         .doOnNext(settled::add)
-                                : bank.submit(new Credit("a"), delivery.id()).doFirst(() -> ids.add(delivery.id())))
+                                : creditUnlessNoise(delivery, () -> ids.add(delivery.id())))
                 .subscribe();
 
         for (String merchant : List.of("a", "a", "report")) {
+            emit("noise", ids.size() == 1 ? BuiltIn.DELIVERY_WINDOW : 0, 0);
+            hosts.advance(Duration.ofSeconds(2));
             emit(merchant, 1, 0);
             hosts.advance(RETENTION.multipliedBy(2));
         }

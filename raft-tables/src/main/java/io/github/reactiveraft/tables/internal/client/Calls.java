@@ -41,7 +41,7 @@ public final class Calls {
     /** Null unless keys hold across several shards. */
     final @Nullable KeyTargets targets;
 
-    final Workers workers = new Workers();
+    final HandOvers handOvers = new HandOvers();
 
     private final BusyCalls busy;
 

@@ -7,7 +7,6 @@ import io.github.reactiveraft.api.session.BlockingCalls;
 import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import reactor.core.publisher.Mono;
@@ -37,6 +36,10 @@ final class ConsumerLease {
     private volatile long renewedAt;
     private volatile boolean isLost;
     private volatile boolean hasCancelled;
+
+    /** The application may then close what its effects use, so one that catches its errors only seems to succeed. */
+    private volatile boolean isDisposed;
+
     private int runningCount;
     private boolean hasEnded;
 
@@ -55,7 +58,9 @@ final class ConsumerLease {
      */
     Mono<Void> during(Mono<Void> work, Function<Boolean, Mono<?>> acknowledge) {
         return Mono.usingWhen(
-                Mono.just(this), held -> work, held -> worker.calls.workers.handingOver(end(acknowledge)));
+                Mono.just(this),
+                held -> work.doOnCancel(() -> isDisposed = true),
+                held -> worker.calls.handOvers.track(end(acknowledge)));
     }
 
     /** For a call that renews the lease, and is empty if that is lost. */
@@ -95,9 +100,11 @@ final class ConsumerLease {
         return Mono.firstWithSignal(
                         cancelled.asMono().thenReturn(false),
                         effect.contextWrite(calls::enclose).thenReturn(true))
-                .onErrorResume(failure -> callsReturned.then(Mono.error(failure)))
+                // Without hide(), Reactor would throw an error that it considers fatal.
+                .onErrorResume(failure ->
+                        callsReturned.then(Mono.<Boolean>error(failure).hide()))
                 .delayUntil(hasSucceeded -> callsReturned)
-                .filter(hasSucceeded -> hasSucceeded)
+                .filter(hasSucceeded -> hasSucceeded && !isDisposed)
                 .doOnNext(succeeded -> onSuccess.run())
                 .then()
                 .doOnTerminate(this::leave)
@@ -132,19 +139,18 @@ final class ConsumerLease {
 
     private Mono<Void> end(Function<Boolean, Mono<?>> acknowledge) {
         boolean isBusy = stop();
-        if (isLost) {
-            return Mono.fromRunnable(this::cancelEffects);
-        }
         Mono<Void> last =
                 worker.ifPossible(Mono.defer(() -> isLost ? Mono.empty() : renewing(acknowledge.apply(!hasCancelled))));
         if (!isBusy) {
             return last;
         }
-        Mono<Void> overdue = Mono.firstWithSignal(Mono.delay(GRACE, timers).then(), untrusted())
+        Mono<Void> overdue = (isLost
+                        ? Mono.empty()
+                        : Mono.firstWithSignal(Mono.delay(GRACE, timers).then(), untrusted()))
                 .doOnSuccess(none -> cancelEffects())
                 .then(Mono.never());
-        Mono<Void> lost = renewals(acknowledge).doOnTerminate(this::cancelEffects);
-        return Mono.firstWithSignal(returned.asMono(), overdue, lost).then(last);
+        return Mono.firstWithSignal(returned.asMono(), overdue, renewals(acknowledge))
+                .then(last);
     }
 
     private Mono<Void> untrusted() {
@@ -156,15 +162,16 @@ final class ConsumerLease {
         });
     }
 
-    /** Ends when the lease is lost, or the client is closed. */
+    /** They go on if the lease is lost, because one that an operator has ended still keeps other workers out. */
     private Mono<Void> renewals(Function<Boolean, Mono<?>> acknowledge) {
-        return Mono.defer(() -> renewing(acknowledge.apply(false)).hasElement())
-                .onErrorReturn(failure -> failure instanceof TimeoutException || Calls.isTemporary(failure), true)
-                .onErrorReturn(RaftException.class, false)
-                .delayUntil(isHeld -> isHeld ? Mono.delay(ConsumerWorker.RENEWAL, timers) : Mono.empty())
+        return Mono.<Object>defer(() -> renewing(acknowledge.apply(false)))
+                .switchIfEmpty(Mono.fromRunnable(this::cancelEffects))
+                .onErrorComplete(ConsumerWorker::mayPass)
+                .then(Mono.delay(ConsumerWorker.RENEWAL, timers))
                 .repeat()
-                .takeWhile(isHeld -> isHeld)
-                .then();
+                .then()
+                .doOnError(closed -> cancelEffects())
+                .onErrorComplete(RaftException.class);
     }
 
     private void cancelEffects() {

@@ -103,7 +103,7 @@ public final class ConsumerWorker<E> {
     }
 
     /** Also a rejection: the consumer may be new, and the member that answers may have the former release. */
-    private static boolean mayPass(Throwable failure) {
+    static boolean mayPass(Throwable failure) {
         return failure instanceof TimeoutException
                 || (failure instanceof RaftException
                         && !(failure instanceof RaftException.Closed)
@@ -157,17 +157,16 @@ public final class ConsumerWorker<E> {
         return new Delivery<>(id, consumer.eventType().cast(type.decode(Json.utf8(event.json()))));
     }
 
-    /** @param oldest see {@link EffectContext} */
+    /** @param overtakes see {@link EffectContext} */
     Mono<Void> attempt(
-            ConsumerLease lease, BuiltIn.Waiting event, Delivery<E> delivery, long oldest, Runnable onSuccess) {
+            ConsumerLease lease, BuiltIn.Waiting event, Delivery<E> delivery, boolean overtakes, Runnable onSuccess) {
         Mono<Void> slow = Mono.delay(SLOW_EFFECT, calls.timers)
                 .then(Mono.defer(
                         () -> tell(lease, event, "The effect has not ended within " + SLOW_EFFECT.toSeconds() + " s")))
                 .then(Mono.never());
-        calls.workers.noteOldest(delivery.id(), oldest);
         EffectContext own = new EffectContext(
                 delivery.id(),
-                oldest,
+                overtakes,
                 Optional.of(() -> delivery.id() + "-reserve-" + lease.number + "-" + keyCount.incrementAndGet()));
         Mono<Void> ended = UserCodeGuard.from(Flux.defer(() -> SubscriberHooks.withheldFrom(effect.apply(delivery)))
                         .contextWrite(context -> context.put(EffectContext.class, own)))

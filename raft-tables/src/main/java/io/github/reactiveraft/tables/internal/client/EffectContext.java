@@ -3,27 +3,35 @@ package io.github.reactiveraft.tables.internal.client;
 import io.github.reactiveraft.tables.internal.protocol.DeliveryKey;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
+import reactor.util.context.Context;
 
 /**
  * In the Reactor context of the calls that belong to a delivery.
  *
  * @param id that of the delivery
- * @param oldest see {@link io.github.reactiveraft.tables.internal.protocol.KeyOptions#oldest}
+ * @param overtakes see {@link io.github.reactiveraft.tables.internal.protocol.KeyOptions#overtakes}
  * @param reserveKeys gives new keys that begin with the id, while a worker holds the lease
  */
-public record EffectContext(String id, long oldest, Optional<Supplier<String>> reserveKeys) {
+public record EffectContext(String id, boolean overtakes, Optional<Supplier<String>> reserveKeys) {
 
-    /** What members read in a key; null unless that is the id of this very delivery. */
-    @Nullable
-    DeliveryKey ownIdIn(String key) {
+    /** The context of a call that belongs to a delivery, although it may be outside the chain of its effect. */
+    public static Context binding(Context context, String id) {
+        EffectContext present = context.getOrDefault(EffectContext.class, null);
+        return present != null && present.id.equals(id)
+                ? context
+                : context.put(EffectContext.class, new EffectContext(id, false, Optional.empty()));
+    }
+
+    /** Whether members read the id of this very delivery in a key. */
+    boolean isIn(String key) {
+        if (key.startsWith(id)) {
+            return true;
+        }
         DeliveryKey own = DeliveryKey.parse(id);
-        DeliveryKey found = key.equals(id) ? own : DeliveryKey.parse(key);
+        DeliveryKey found = DeliveryKey.parse(key);
         return own != null
-                        && found != null
-                        && found.number() == own.number()
-                        && found.source().endsWith(own.source())
-                ? found
-                : null;
+                && found != null
+                && found.number() == own.number()
+                && found.source().endsWith(own.source());
     }
 }

@@ -16,7 +16,7 @@ final class EventFetcher {
     private final ConsumerLease lease;
     private final boolean passesWindow;
 
-    /** @param passesWindow whether it fetches events however far they are from the oldest one */
+    /** @param passesWindow whether it fetches events as far as their own windows allow */
     EventFetcher(ConsumerWorker<?> worker, ConsumerLease lease, boolean passesWindow) {
         this.worker = worker;
         this.lease = lease;
@@ -31,7 +31,7 @@ final class EventFetcher {
     Mono<BuiltIn.WaitingPage> exchange(List<Long> done, long after, int limit, List<Long> again) {
         boolean reads = passesWindow && (limit > 0 || !again.isEmpty());
         Mono<BuiltIn.WaitingPage> settled = settle(done, after, reads ? 0 : limit, false)
-                .map(next -> new BuiltIn.WaitingPage(0, List.of(), next.events()));
+                .map(next -> new BuiltIn.WaitingPage(0, List.of(), next.events(), false));
         // By a query, because a long backlog is read again under each lease, and must not pass through the log.
         BuiltIn.GetWaiting query = new BuiltIn.GetWaiting(worker.consumer.name(), lease.number, after, limit, again);
         return lease.renewing(

@@ -23,9 +23,15 @@ final class EventQueues {
     private static final int MOST_EVENTS = 1_000_000;
     private static final int MOST_KEYS = 100_000;
 
-    // Beyond these, only the number of an event is kept, unless it is the first of its key.
+    /** Beyond this, only the number of an event is kept, unless it is the first of its key. */
     private static final int BYTES_FOR_LATER_EVENTS = MOST_BYTES / 2;
-    private static final int EVENTS_OF_ONE_KEY = 1_000;
+
+    // So many events of one key are kept whole. The number doubles whenever the key has used them up.
+    private static final int FIRST_ALLOWANCE = 32;
+    private static final int HIGHEST_ALLOWANCE = 1_024;
+
+    /** For an event whose key is not known, so that it may be that of any other. */
+    static final Object ANY_KEY = new Object();
 
     private final boolean canFetchAgain;
     private final Map<Object, Queue> queues = new HashMap<>();
@@ -44,6 +50,7 @@ final class EventQueues {
         final Object key;
         final Deque<Entry> entries = new ArrayDeque<>(1);
         final Deque<Long> laterNumbers = new ArrayDeque<>(0);
+        int allowance = FIRST_ALLOWANCE;
 
         Queue(Object key) {
             this.key = key;
@@ -69,13 +76,18 @@ final class EventQueues {
         this.canFetchAgain = canFetchAgain;
     }
 
+    /** An event with {@link #ANY_KEY} waits for all others, and they for it. */
+    synchronized boolean canAdd(Object orderingKey) {
+        return queues.isEmpty() || queues.containsKey(ANY_KEY) == orderingKey.equals(ANY_KEY);
+    }
+
     /** Returns the event if it may run at once. */
     synchronized Optional<Entry> add(BuiltIn.Waiting event, Object orderingKey) {
         Queue queue = queues.computeIfAbsent(orderingKey, Queue::new);
         eventCount++;
         boolean isCrowded = canFetchAgain
                 && !queue.entries.isEmpty()
-                && (queue.entries.size() >= EVENTS_OF_ONE_KEY || byteCount >= BYTES_FOR_LATER_EVENTS);
+                && (queue.entries.size() >= queue.allowance || byteCount >= BYTES_FOR_LATER_EVENTS);
         if (isCrowded || !queue.laterNumbers.isEmpty()) {
             queue.laterNumbers.add(event.number());
             return Optional.empty();
@@ -95,19 +107,20 @@ final class EventQueues {
         if (drained.isEmpty() || byteCount >= MOST_BYTES) {
             return List.of();
         }
-        int each = byteCount >= BYTES_FOR_LATER_EVENTS ? 1 : Math.min(EVENTS_OF_ONE_KEY, limit / drained.size() + 1);
+        int share = byteCount >= BYTES_FOR_LATER_EVENTS ? 1 : limit / drained.size() + 1;
         return drained.stream()
-                .flatMap(queue -> queue.laterNumbers.stream().limit(each))
+                .flatMap(queue -> queue.laterNumbers.stream().limit(Math.min(share, queue.allowance)))
                 .limit(limit)
                 .toList();
     }
 
-    /** Like {@link #add}, for the events of {@link #toFetchAgain} in their order. */
+    /** Like {@link #add}, for the events of {@link #toFetchAgain}. It skips one that a failure has put further back. */
     synchronized Optional<Entry> addAgain(BuiltIn.Waiting event, Object orderingKey) {
         Queue queue = Objects.requireNonNull(queues.get(orderingKey));
-        if (queue.laterNumbers.remove() != event.number()) {
-            throw new IllegalStateException("The event " + event.number() + " is not the next of its key");
+        if (queue.laterNumbers.element() != event.number()) {
+            return Optional.empty();
         }
+        queue.laterNumbers.remove();
         drained.remove(queue);
         return keep(event, queue);
     }
@@ -134,6 +147,7 @@ final class EventQueues {
         if (queue.entries.isEmpty() && queue.laterNumbers.isEmpty()) {
             Objects.requireNonNull(queues.remove(queue.key), "An ordering key has changed");
         } else if (queue.entries.isEmpty()) {
+            queue.allowance = Math.min(HIGHEST_ALLOWANCE, Math.max(FIRST_ALLOWANCE, 2 * queue.allowance));
             drained.add(queue);
         }
         done.add(entry.event.number());
@@ -143,8 +157,15 @@ final class EventQueues {
         return Optional.ofNullable(queue.entries.peek());
     }
 
-    /** Returns how often this event has failed. */
+    /** Returns how often this event has failed. Its key may be stuck for long, so it leaves the memory to others. */
     synchronized int failed(Entry entry) {
+        Queue queue = entry.queue;
+        queue.allowance = 1;
+        while (canFetchAgain && queue.entries.size() > 1) {
+            BuiltIn.Waiting later = queue.entries.removeLast().event;
+            queue.laterNumbers.addFirst(later.number());
+            byteCount -= later.json().length();
+        }
         running.remove(entry);
         failingCount += entry.failureCount == 0 ? 1 : 0;
         return ++entry.failureCount;

@@ -3,7 +3,6 @@ package io.github.reactiveraft.tables.internal.client;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.internal.FailureReason;
 import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
-import io.github.reactiveraft.tables.internal.protocol.DeliveryKey;
 import io.github.reactiveraft.tables.internal.protocol.KeyOptions;
 import java.util.function.Function;
 import reactor.core.publisher.Mono;
@@ -18,20 +17,14 @@ final class KeyedCalls {
         Mono<R> plain = send.apply(options);
         return DeferOnce.of(context -> {
             EffectContext effect = context.getOrDefault(EffectContext.class, null);
-            DeliveryKey id = effect == null ? null : effect.ownIdIn(key);
-            if (effect == null || id == null) {
+            if (effect == null || !effect.isIn(key)) {
                 return plain.onErrorResume(
                         FailureReason.OLD_DELIVERY::isReasonOf,
                         old -> send.apply(options.asLate()).onErrorMap(KeyOptions::areTooNew, tooNew -> old));
             }
-            return effect.oldest() == 0
-                    ? plain
-                    : send.apply(options.withOldest(effect.oldest()))
-                            .onErrorResume(
-                                    KeyOptions::areTooNew,
-                                    tooNew -> id.number() - effect.oldest() < BuiltIn.DELIVERY_WINDOW
-                                            ? plain
-                                            : Mono.error(beyondWindow()));
+            return effect.overtakes()
+                    ? send.apply(options.overtaking()).onErrorMap(KeyOptions::areTooNew, tooNew -> beyondWindow())
+                    : plain;
         });
     }
 

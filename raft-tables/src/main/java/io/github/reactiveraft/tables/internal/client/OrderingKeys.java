@@ -1,6 +1,5 @@
 package io.github.reactiveraft.tables.internal.client;
 
-import io.github.reactiveraft.tables.internal.json.InvalidValueException;
 import io.github.reactiveraft.tables.internal.json.Json;
 import io.github.reactiveraft.tables.internal.json.OrderingKey;
 import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
@@ -10,7 +9,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the functions that give the ordering key of an event. They throw if it has none. */
+/** Makes the functions that give the ordering key of an event. They throw if the application's function does. */
 final class OrderingKeys {
 
     private OrderingKeys() {}
@@ -24,8 +23,8 @@ final class OrderingKeys {
         }
         String field = worker.consumer.orderingKey().orElseThrow();
         OrderingKey declared = new OrderingKey(worker.consumer.eventType(), field);
-        return event -> declared.of(Json.utf8(event.json()))
-                .orElseThrow(() -> new InvalidValueException("the event has no field '" + field + "'"));
+        return event ->
+                declared.of(Json.utf8(event.json())).<Object>map(key -> key).orElse(EventQueues.ANY_KEY);
     }
 
     /** @param key decodes the event anew in each call */

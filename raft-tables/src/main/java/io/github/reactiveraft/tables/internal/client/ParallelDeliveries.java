@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -33,9 +32,6 @@ final class ParallelDeliveries<E> {
     /** How often it asks for new events while it has nothing to acknowledge. */
     private static final Duration FETCH_PAUSE = Duration.ofMillis(500);
 
-    /** After so long with failures and without a success, another worker should get a chance. */
-    private static final Duration HOPELESS = Duration.ofSeconds(30);
-
     /** An event that has been failing for so long is listed as failed work. */
     private static final Duration REPORT_AFTER = Duration.ofSeconds(5);
 
@@ -50,6 +46,7 @@ final class ParallelDeliveries<E> {
     private final boolean passesWindow;
     private final EventQueues queues;
     private final EventFetcher fetcher;
+    private final Patience patience;
 
     // Both hold one event of each key at most.
     private final Feed<Mono<Void>> runnable = new Feed<>();
@@ -59,18 +56,14 @@ final class ParallelDeliveries<E> {
     private long lastNumber;
     private long settledAt;
     private boolean mayHaveMore = true;
+    private boolean awaitsAllEvents;
     private int pageEvents = ConsumerWorker.PAGE_EVENTS;
 
     /** Why an event has no ordering key. No later one may begin, because it might have the same. */
     private volatile @Nullable Throwable withoutKey;
 
-    private volatile long succeededAt;
-
-    /** See {@link EffectContext#oldest}. */
+    /** No earlier event is unfinished. */
     private volatile long oldest;
-
-    /** Present while the worker is giving up: until when it waits for the attempts that still run. */
-    private volatile OptionalLong givesUpAt = OptionalLong.empty();
 
     ParallelDeliveries(
             ConsumerWorker<E> worker,
@@ -82,17 +75,16 @@ final class ParallelDeliveries<E> {
         this.lease = lease;
         this.parallelism = parallelism;
         this.orderingKeys = OrderingKeys.of(worker, parallelism.orderingKey());
-        // Programs with a function may rely on the window, for commands that they do not bind to their deliveries.
         this.passesWindow = canPassWindow && parallelism.orderingKey() == null;
         this.queues = new EventQueues(passesWindow);
         this.fetcher = new EventFetcher(worker, lease, passesWindow);
         this.settledAt = timers.now(TimeUnit.NANOSECONDS);
-        this.succeededAt = settledAt;
+        this.patience = new Patience(settledAt);
     }
 
     /** Ends when all events are done, or the lease is lost or given up. */
     Mono<Void> run(List<BuiltIn.Waiting> first) {
-        oldest = passesWindow ? first.get(0).number() : 0;
+        oldest = first.get(0).number();
         Mono<Void> effects = runnable.flux
                 .flatMap(attempt -> attempt, parallelism.concurrency())
                 .then();
@@ -112,12 +104,15 @@ final class ParallelDeliveries<E> {
         runnable.add(attempt(entry));
     }
 
-    /** A worker that is giving up lets its attempts run out, so that it need not cancel any. */
     private Mono<Void> retry(Entry entry) {
-        return Mono.defer(() -> givesUpAt.isEmpty()
-                ? attempt(entry)
-                : Mono.fromRunnable(
-                        () -> paused.add(Mono.delay(FETCH_PAUSE, timers).thenReturn(entry))));
+        return Mono.defer(() -> patience.isGivingUp()
+                ? Mono.fromRunnable(
+                        () -> paused.add(Mono.delay(FETCH_PAUSE, timers).thenReturn(entry)))
+                : attempt(entry));
+    }
+
+    private boolean overtakes(Entry entry) {
+        return passesWindow && entry.event.number() - oldest >= BuiltIn.DELIVERY_WINDOW;
     }
 
     private Mono<Void> attempt(Entry entry) {
@@ -127,26 +122,22 @@ final class ParallelDeliveries<E> {
                         worker.consumer.name(),
                         entry.event.number(),
                         unreadable.toString()))
-                .flatMap(delivery -> worker.attempt(lease, entry.event, delivery, oldest, () -> succeeded(entry)))
+                .flatMap(delivery ->
+                        worker.attempt(lease, entry.event, delivery, overtakes(entry), () -> succeeded(entry)))
                 .doFirst(() -> queues.begun(entry, timers.now(TimeUnit.NANOSECONDS)))
                 .doOnError(failure -> paused.add(pauseAfter(failure, entry)))
                 .onErrorComplete();
     }
 
     private void succeeded(Entry entry) {
-        succeededAt = timers.now(TimeUnit.NANOSECONDS);
-        givesUpAt = OptionalLong.empty();
+        patience.onSuccess(timers.now(TimeUnit.NANOSECONDS));
         queues.succeeded(entry).ifPresent(this::begin);
     }
 
     private Mono<Entry> pauseAfter(Throwable failure, Entry entry) {
         int count = queues.failed(entry);
         long now = timers.now(TimeUnit.NANOSECONDS);
-        long took = now - entry.begunAt;
-        // An effect that has run for longer than this failure took may be a slow one that will succeed.
-        if (now - succeededAt >= Math.max(HOPELESS.toNanos(), 2 * took) && queues.hasTriedAll(now - took - took / 4)) {
-            givesUpAt = OptionalLong.of(givesUpAt.orElse(now + took + took / 4));
-        }
+        patience.onFailure(now - entry.begunAt, now, queues);
         long millis = Math.min(BuiltIn.LEASE.toMillis(), Calls.PAUSE.toMillis() << Math.min(count - 1, Byte.SIZE));
         boolean isReported = now - entry.firstBegunAt >= REPORT_AFTER.toNanos()
                 && (queues.failingCount() <= REPORTED_KEYS
@@ -171,13 +162,15 @@ final class ParallelDeliveries<E> {
         if (queues.isEmpty()) {
             return !mayHaveMore || withoutKey != null;
         }
-        return givesUpAt.stream().anyMatch(time -> queues.isIdle() || timers.now(TimeUnit.NANOSECONDS) - time >= 0);
+        return patience.hasGivenUp(timers.now(TimeUnit.NANOSECONDS), queues);
     }
 
     /** False if the lease is lost. */
     private Mono<Boolean> settleIfDue() {
         List<Long> done = queues.done();
+        awaitsAllEvents &= !queues.isEmpty();
         boolean wantsMore = withoutKey == null
+                && !awaitsAllEvents
                 && queues.hasRoom()
                 && queues.workingCount() < parallelism.concurrency() + pageEvents;
         List<Long> again = queues.toFetchAgain(worker.maxPageEvents);
@@ -195,6 +188,9 @@ final class ParallelDeliveries<E> {
                         // The effects have had to wait for this page.
                         pageEvents = Math.min(2 * pageEvents, worker.maxPageEvents);
                     }
+                    if (wantsMore && next.hasMore()) {
+                        patience.onReading(now - TICK.toNanos(), timers.now(TimeUnit.NANOSECONDS));
+                    }
                     queues.acknowledged(done.size());
                     oldest = Math.max(oldest, next.oldest());
                     mayHaveMore = !wantsMore || !next.events().isEmpty();
@@ -210,7 +206,12 @@ final class ParallelDeliveries<E> {
         for (BuiltIn.Waiting event : events) {
             Optional<Entry> first;
             try {
-                first = queues.add(event, orderingKeys.apply(event));
+                Object key = orderingKeys.apply(event);
+                awaitsAllEvents = !queues.canAdd(key);
+                if (awaitsAllEvents) {
+                    break;
+                }
+                first = queues.add(event, key);
             } catch (Throwable thrown) {
                 withoutKey = thrown;
                 LOG.warn(
@@ -231,7 +232,7 @@ final class ParallelDeliveries<E> {
         if (withoutKey instanceof InvalidValueException unreadable) {
             return Mono.error(unreadable);
         }
-        return givesUpAt.isPresent() || withoutKey != null
+        return patience.isGivingUp() || withoutKey != null
                 ? Mono.delay(ConsumerWorker.POLL.plus(FETCH_PAUSE), timers).then()
                 : Mono.empty();
     }

@@ -63,7 +63,7 @@ final class SerialDeliveries<E> {
 
     private Mono<Void> deliver(BuiltIn.Waiting event) {
         return Mono.fromSupplier(() -> worker.deliveryOf(event))
-                .flatMap(delivery -> worker.attempt(lease, event, delivery, 0, () -> doneUpTo = event.number())
+                .flatMap(delivery -> worker.attempt(lease, event, delivery, false, () -> doneUpTo = event.number())
                         .retryWhen(Retry.backoff(EFFECT_RETRIES, Calls.PAUSE)
                                 .jitter(0)
                                 .scheduler(calls.timers)))

@@ -18,7 +18,6 @@ import io.github.reactiveraft.tables.internal.protocol.RangeKeys;
 import io.github.reactiveraft.tables.internal.schema.Sharding;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
@@ -107,27 +106,11 @@ public final class ShardRouter {
     public Mono<Void> awaitHandOver() {
         return Mono.defer(() -> {
             List<Mono<Void>> handOvers =
-                    shards.stream().flatMap(shard -> shard.workers.handOvers()).toList();
+                    shards.stream().flatMap(shard -> shard.handOvers.underWay()).toList();
             return handOvers.isEmpty()
                     ? Mono.empty()
                     : Mono.when(handOvers)
                             .take(ConsumerLease.GRACE.plus(ConsumerWorker.CALL_TIMEOUT), shards.get(0).timers);
-        });
-    }
-
-    /** Makes a call a part of a delivery that a worker of this client has got. */
-    public <R> Mono<R> partOf(Delivery<?> delivery, Mono<R> call) {
-        return call.contextWrite(context -> {
-            long oldest = shards.stream()
-                    .mapToLong(shard -> shard.workers.oldestFor(delivery.id()))
-                    .max()
-                    .orElseThrow();
-            boolean isInEffect = context.<EffectContext>getOrEmpty(EffectContext.class)
-                    .filter(effect -> effect.id().equals(delivery.id()))
-                    .isPresent();
-            return isInEffect
-                    ? context
-                    : context.put(EffectContext.class, new EffectContext(delivery.id(), oldest, Optional.empty()));
         });
     }
 

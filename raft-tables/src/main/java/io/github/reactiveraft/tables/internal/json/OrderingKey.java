@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,20 +16,19 @@ public final class OrderingKey {
 
     private final boolean isSealed;
 
-    /** The fields that lead to the key, by the name of each record that can be an event. */
-    private final TreeMap<String, List<RecordField>> paths = new TreeMap<>();
+    /** The fields that lead to the key, in one of the records that can be an event. */
+    private final List<RecordField> path;
 
     /** Throws {@link IllegalArgumentException} unless each event has this field, with the same type. */
     public OrderingKey(Class<?> eventType, String dottedNames) {
         isSealed = !eventType.isRecord();
-        for (Class<?> each : TypeMapper.records(eventType)) {
-            RecordType event = TypeMapper.record(each);
-            paths.put(event.name(), pathIn(event, dottedNames));
-        }
+        List<RecordType> events =
+                TypeMapper.records(eventType).stream().map(TypeMapper::record).toList();
+        path = pathIn(events.get(0), dottedNames);
         Map<String, String> types = new TreeMap<>();
-        paths.forEach(
-                (event, path) -> types.put(event, present(last(path).type()).name()));
-        if (types.values().stream().collect(Collectors.toSet()).size() > 1) {
+        events.forEach(event -> types.put(
+                event.name(), present(last(pathIn(event, dottedNames)).type()).name()));
+        if (Set.copyOf(types.values()).size() > 1) {
             throw new IllegalArgumentException(
                     "'" + dottedNames + "' needs the same type in all events, but has " + types);
         }
@@ -55,18 +54,14 @@ public final class OrderingKey {
         return type instanceof OptionalType optional ? optional.present() : type;
     }
 
-    /** A text that is equal for equal keys. Empty if the event is of a later release, and lacks the field. */
+    /**
+     * A text that is equal for equal keys. It is empty if the JSON lacks the field. That need not mean its default: the
+     * event may be older than the field, or of a later release.
+     */
     public Optional<String> of(byte[] event) {
-        List<RecordField> known =
-                isSealed ? paths.get(Json.tagOf(event)) : paths.firstEntry().getValue();
-        List<RecordField> path = known == null ? paths.firstEntry().getValue() : known;
         byte @Nullable [] json = isSealed ? RawJson.fields(event).get(Json.tagOf(event)) : event;
         for (int i = 0; i < path.size() && json != null; i++) {
-            RecordField field = path.get(i);
-            json = RawJson.fields(json).get(field.name());
-            if (json == null && known != null && !field.isRequired()) {
-                json = field.fallbackJson();
-            }
+            json = RawJson.fields(json).get(path.get(i).name());
         }
         return Optional.ofNullable(json)
                 .map(key -> Json.text(normalized(last(path).type(), key)));

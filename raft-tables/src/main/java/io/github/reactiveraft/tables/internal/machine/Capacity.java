@@ -166,6 +166,8 @@ final class Capacity {
         boolean endsAnEvent = key != null && key.isOfWaitingEvent();
         // The second half is for consumers that only shorten a backlog, so that nothing else can shut them out.
         double share = isDelivery && !emits ? 1 : isDelivery || removes ? 0.5 : 0;
+        // The command whose target is recorded may be one that removes rows.
+        share = key != null && key.isTarget() ? Math.max(share, 0.25) : share;
         // These end with the rows or the backlog, so they pass even a quota that was lowered far below the state.
         boolean isFinite = emits ? removes && waitingBytes() < LEAST_RESERVE_BYTES / 2 : removes || endsAnEvent;
         long leaving = leavingBytes(commit, endsAnEvent ? 1 : 0);

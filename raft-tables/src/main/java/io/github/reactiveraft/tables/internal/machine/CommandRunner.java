@@ -107,7 +107,7 @@ final class CommandRunner {
     }
 
     private static int versionOf(String name, @Nullable Object builtIn, KeyOptions options) {
-        if (options.oldest() > 0) {
+        if (options.overtakes()) {
             return LibraryFeature.WIDE_DELIVERY_WINDOW.version();
         } else if (options.keepsOneKey()) {
             return LibraryFeature.FORMER_KEYS_ARE_ONLY_READ.version();
@@ -134,7 +134,7 @@ final class CommandRunner {
             return Outcomes.refused(
                     new Refusal(
                             InvalidValueException.quoted(element)
-                                    + " is not dropped. Name something that is only kept for another release, as 'raft service' does, such as 'consumer mailer'. An event or a type goes only after everything that uses it"));
+                                    + " is not dropped. Name something that is only kept for another release, as 'raft service' does, such as 'consumer mailer'. An event or a type goes only after everything that uses it, and a field or a constant only with its type"));
         }
         String name = element.substring(element.indexOf(' ') + 1);
         boolean isDone = !element.startsWith(COMMAND) || timers.cancelAll(name);

@@ -5,6 +5,7 @@ import io.github.reactiveraft.tables.Table;
 import io.github.reactiveraft.tables.internal.json.Json;
 import io.github.reactiveraft.tables.internal.json.Scope;
 import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
+import io.github.reactiveraft.tables.internal.protocol.DeliveryWindow;
 import io.github.reactiveraft.tables.internal.schema.Definition;
 import io.github.reactiveraft.tables.internal.schema.TableDefinition;
 import io.github.reactiveraft.tables.internal.store.SortedRows;
@@ -53,9 +54,12 @@ public final class Commit {
         for (Definition.Outbox outbox : state.definition().outboxes().values()) {
             if (outbox.event().equals(event.type()) && !state.scope().hides(outbox.element())) {
                 TableDefinition table = state.definition().table(outbox.table());
+                long distance = outbox.hasKey() && DeliveryKeys.hasSources(state)
+                        ? number - ConsumerCommands.oldest(data(table)).orElse(number)
+                        : 0;
                 BuiltIn.Waiting waiting = new BuiltIn.Waiting(
                         number,
-                        state.position().index(),
+                        DeliveryWindow.indexToPass(state.position().index(), distance),
                         DeliveryKeys.stampOf(state, number),
                         Json.text(ValueChunks.join(event.json())));
                 byte[] key = table.keys().encode(number);

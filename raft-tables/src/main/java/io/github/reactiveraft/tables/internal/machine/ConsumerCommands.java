@@ -5,20 +5,22 @@ import io.github.reactiveraft.tables.Refusal;
 import io.github.reactiveraft.tables.Row;
 import io.github.reactiveraft.tables.Table;
 import io.github.reactiveraft.tables.Transaction;
-import io.github.reactiveraft.tables.View;
 import io.github.reactiveraft.tables.internal.json.InvalidValueException;
 import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
+import io.github.reactiveraft.tables.internal.protocol.DeliveryWindow;
 import io.github.reactiveraft.tables.internal.schema.Definition;
 import io.github.reactiveraft.tables.internal.schema.OwnTables;
 import io.github.reactiveraft.tables.internal.store.KeyRange;
 import io.github.reactiveraft.tables.internal.store.StoredRow;
 import io.github.reactiveraft.tables.internal.store.TableData;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.LongPredicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The commands with which workers take turns at a durable consumer. */
@@ -32,7 +34,7 @@ final class ConsumerCommands {
     private ConsumerCommands() {}
 
     /** The number of the first event in an outbox. */
-    private static OptionalLong oldest(TableData outbox) {
+    static OptionalLong oldest(TableData outbox) {
         return outbox.select(KeyRange.ALL).stream()
                 .mapToLong(row -> (Long) FailedWork.EVENT_KEYS.decode(row.key()))
                 .findFirst();
@@ -61,13 +63,9 @@ final class ConsumerCommands {
             long number, int limit, Table<Long, BuiltIn.Waiting> outbox, Transaction tx) {
         PendingTransaction own = (PendingTransaction) tx;
         long last = oldest(own.data(own.state.definition().table(outbox))).orElse(0) + BuiltIn.DELIVERY_WINDOW - 1;
-        return number >= last ? List.of() : page(Range.all().from(number + 1).upTo(last), limit, outbox, tx);
-    }
-
-    private static List<BuiltIn.Waiting> page(Range range, int limit, Table<Long, BuiltIn.Waiting> outbox, View view) {
-        return limit < 1
+        return limit < 1 || number >= last
                 ? List.of()
-                : view.page(outbox, range, limit).rows().stream()
+                : tx.page(outbox, Range.all().from(number + 1).upTo(last), limit).rows().stream()
                         .map(Row::value)
                         .toList();
     }
@@ -114,6 +112,7 @@ final class ConsumerCommands {
         Table<Long, BuiltIn.Waiting> outbox =
                 leasedOutbox(done.consumer(), done.lease(), tx).orElse(null);
         if (outbox == null) {
+            extendIfRevoked(done.consumer(), done.lease(), done.release(), tx);
             return false;
         }
         tx.scan(outbox, Range.all().upTo(done.upTo())).limit(BATCH_EVENTS).forEach(row -> tx.remove(outbox, row.key()));
@@ -129,6 +128,7 @@ final class ConsumerCommands {
         Table<Long, BuiltIn.Waiting> outbox =
                 leasedOutbox(settle.consumer(), settle.lease(), tx).orElse(null);
         if (outbox == null) {
+            extendIfRevoked(settle.consumer(), settle.lease(), settle.release(), tx);
             return null;
         }
         settle.done().forEach(number -> tx.remove(outbox, number));
@@ -145,19 +145,27 @@ final class ConsumerCommands {
         if (outbox == null || !view.get(OwnTables.LEASES, asked.consumer()).equals(Optional.of(asked.lease()))) {
             return null;
         }
-        List<BuiltIn.Waiting> again = new ArrayList<>();
-        long byteCount = 0;
-        for (int i = 0; i < asked.again().size() && byteCount < StateView.PAGE_BYTES; i++) {
-            long number = asked.again().get(i);
-            BuiltIn.Waiting event = view.get(outbox.table(), number)
-                    .orElseThrow(() -> new InvalidValueException("The event " + number + " does not wait"));
-            again.add(event);
+        Stream<BuiltIn.Waiting> again = asked.again().stream()
+                .map(number -> view.get(outbox.table(), number)
+                        .orElseThrow(() -> new InvalidValueException("The event " + number + " does not wait")));
+        long oldest = firstUnfinished(outbox, state);
+        Iterator<BuiltIn.Waiting> allowed = view.values(
+                        outbox.table(), Range.all().from(asked.after() + 1))
+                .takeWhile(event -> event.number() - oldest < DeliveryWindow.of(event.index()))
+                .iterator();
+        List<BuiltIn.Waiting> events = page(allowed, asked.limit());
+        return new BuiltIn.WaitingPage(
+                oldest, page(again.iterator(), asked.again().size()), events, allowed.hasNext());
+    }
+
+    private static List<BuiltIn.Waiting> page(Iterator<BuiltIn.Waiting> events, int limit) {
+        List<BuiltIn.Waiting> page = new ArrayList<>();
+        for (long byteCount = 0; page.size() < limit && byteCount < StateView.PAGE_BYTES && events.hasNext(); ) {
+            BuiltIn.Waiting event = events.next();
+            page.add(event);
             byteCount += StoredRow.OVERHEAD_BYTES + event.json().length();
         }
-        return new BuiltIn.WaitingPage(
-                firstUnfinished(outbox, state),
-                again,
-                page(Range.all().from(asked.after() + 1), asked.limit(), outbox.table(), view));
+        return page;
     }
 
     /** The number of the first event that waits, or of the next one. */
@@ -171,6 +179,18 @@ final class ConsumerCommands {
                 .filter(failed -> isDone.test(FailedWork.eventNumber(failed)))
                 .toList()
                 .forEach(failed -> tx.remove(OwnTables.FAILED, failed.id()));
+    }
+
+    /** What stands for a lease that an operator has ended. */
+    static long revoked(long lease) {
+        return -Math.abs(lease);
+    }
+
+    /** Its worker still keeps others out for as long as it has effects that have not returned. */
+    private static void extendIfRevoked(String consumer, long lease, boolean isRelease, Transaction tx) {
+        if (!isRelease && tx.get(OwnTables.LEASES, consumer).equals(Optional.of(revoked(lease)))) {
+            renew(consumer, revoked(lease), false, tx);
+        }
     }
 
     private static void renew(String consumer, long lease, boolean isRelease, Transaction tx) {

@@ -15,11 +15,15 @@ final class DeliveryKeys {
      * length of that number, because an application may append digits to the id.
      */
     static long stampOf(ServiceState state, long number) {
-        String history = state.position().history();
-        if (state.log().isEmpty() || history.isEmpty()) {
-            return state.position().time();
-        }
-        return 100 * numberOf(history) + Long.toString(number).length();
+        return hasSources(state)
+                ? 100 * numberOf(state.position().history())
+                        + Long.toString(number).length()
+                : state.position().time();
+    }
+
+    /** Whether the ids of new events name this group, so that others recognise them. */
+    static boolean hasSources(ServiceState state) {
+        return state.log().isPresent() && !state.position().history().isEmpty();
     }
 
     /** Of the ids of the events that this group emits for a consumer. */

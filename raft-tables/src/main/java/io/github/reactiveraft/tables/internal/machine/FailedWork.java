@@ -107,8 +107,9 @@ record FailedWork(Draft draft, Timers timers, Migrations migrations) {
 
     /** The lease passes to nobody, so that the worker has given up its effect before another one begins. */
     private void stopWorker(String consumer) {
-        if (draft.get(OwnTables.LEASES, consumer).isPresent()) {
-            draft.put(OwnTables.LEASES, consumer, draft.index(), draft.time() + BuiltIn.LEASE.toMillis());
-        }
+        draft.get(OwnTables.LEASES, consumer)
+                .map(ConsumerCommands::revoked)
+                .ifPresent(
+                        lease -> draft.put(OwnTables.LEASES, consumer, lease, draft.time() + BuiltIn.LEASE.toMillis()));
     }
 }

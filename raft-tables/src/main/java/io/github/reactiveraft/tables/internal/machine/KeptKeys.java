@@ -25,9 +25,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The id of a delivery is pinned for as long as its event can be delivered again, and its retention begins only
  * then. A group knows that of its own events. Of another group's, it knows that an event is never delivered before all
- * which are a {@link BuiltIn#DELIVERY_WINDOW window} older have been acknowledged, unless its command names the oldest
- * unfinished one. When such a key expires, its number is kept, so that a worker which was paused for all that time
- * cannot run its command again.
+ * which are a {@link DeliveryKey#window window} older have been acknowledged. When such a key expires, its number is
+ * kept, so that a worker which was paused for all that time cannot run its command again.
  */
 record KeptKeys(Draft draft) {
 
@@ -80,32 +79,6 @@ record KeptKeys(Draft draft) {
         return row == null || row.valueLength() == 0 || row.value()[0] == IS_ALIAS ? null : row.value();
     }
 
-    /** Notes from which event on the keys of a source must stay pinned, and up to which they may have come so far. */
-    void noteUnfinished(DeliveryKey key, long oldest) {
-        if (outboxOf(key) != null) {
-            return;
-        }
-        Optional<Unfinished> before = unfinishedOf(key);
-        Unfinished now = new Unfinished(
-                oldest, Math.max(key.number(), before.map(Unfinished::newest).orElse(0L)));
-        if (!before.equals(Optional.of(now))) {
-            byte[] value = Json.concat(bytesOf(now.oldest()), bytesOf(now.newest()));
-            draft.put(OwnTables.PINNED_KEYS, TableDefinition.opaqueRow(unfinishedKey(key), value, SortedRows.NEVER));
-        }
-    }
-
-    private record Unfinished(long oldest, long newest) {}
-
-    private Optional<Unfinished> unfinishedOf(DeliveryKey key) {
-        return Optional.ofNullable(pinned().get(unfinishedKey(key)))
-                .map(row -> ByteBuffer.wrap(row.value()))
-                .map(value -> new Unfinished(value.getLong(), value.getLong()));
-    }
-
-    private static byte[] unfinishedKey(DeliveryKey key) {
-        return hash(key.source() + " unfinished", HASH_BYTES);
-    }
-
     void keepAlias(String alias, byte[] rowKey, PendingTransaction tx) {
         tx.putOwn(
                 OwnTables.KEYS,
@@ -136,30 +109,15 @@ record KeptKeys(Draft draft) {
     private long acknowledgedUpTo(DeliveryKey key) {
         Definition.Outbox own = outboxOf(key);
         if (own == null) {
-            return key.number() - BuiltIn.DELIVERY_WINDOW;
+            return key.number() - key.window();
         }
         return ConsumerCommands.firstUnfinished(own, draft.state) - 1;
     }
 
     /** Begins the retention of a portion of the keys from the same source whose events cannot come again. */
     void unpinBefore(DeliveryKey key) {
-        byte[] source = hash(key.source(), HASH_BYTES);
-        KeyRange passed = upTo(source, acknowledgedUpTo(key));
-        Unfinished live = unfinishedOf(key).orElse(null);
-        if (live != null) {
-            // Any command may have a number far beyond the window, also one that does not name the oldest event.
-            unpin(upTo(source, live.oldest() - 1));
-            passed = passed.from(Json.concat(source, bytesOf(live.newest() + 1)));
-        }
-        unpin(passed);
-    }
-
-    private static KeyRange upTo(byte[] source, long number) {
-        return KeyRange.ALL.after(source).upTo(Json.concat(source, bytesOf(Math.max(0, number))));
-    }
-
-    private void unpin(KeyRange keys) {
-        Iterator<StoredRow> rows = pinned().select(keys).iterator();
+        Iterator<StoredRow> rows =
+                pinned().select(upTo(key, acknowledgedUpTo(key))).iterator();
         for (int count = 0; draft.hasRoom(count) && rows.hasNext(); count++) {
             StoredRow row = rows.next();
             draft.expire(OwnTables.PINNED_KEYS.name(), row);
@@ -175,7 +133,7 @@ record KeptKeys(Draft draft) {
         if (pinned().byteCount() < THIN_OUT_BYTES || outboxOf(key) != null) {
             return;
         }
-        KeyRange overtaken = upTo(hash(key.source(), HASH_BYTES), key.number() - ConsumerCommands.BATCH_EVENTS);
+        KeyRange overtaken = upTo(key, key.number() - ConsumerCommands.BATCH_EVENTS);
         pinned().select(TableData.BY_KEY, overtaken, true).stream()
                 .limit(THIN_OUT_ROWS)
                 .filter(row -> row.valueLength() > SMALL_OUTCOME_BYTES)
@@ -186,6 +144,12 @@ record KeptKeys(Draft draft) {
                     draft.put(
                             OwnTables.PINNED_KEYS, TableDefinition.opaqueRow(row.key(), new byte[0], SortedRows.NEVER));
                 });
+    }
+
+    /** The keys from the same source, up to an event. */
+    private static KeyRange upTo(DeliveryKey key, long number) {
+        byte[] source = hash(key.source(), HASH_BYTES);
+        return KeyRange.ALL.after(source).upTo(Json.concat(source, bytesOf(Math.max(0, number))));
     }
 
     private static byte[] outcomeKey(byte[] rowKey) {

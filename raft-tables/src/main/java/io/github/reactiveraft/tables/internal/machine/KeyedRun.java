@@ -61,9 +61,6 @@ final class KeyedRun {
 
     JsonMessage outcome() {
         String name = Json.tagOf(json);
-        if (delivery != null && options.oldest() > 0) {
-            keys.noteUnfinished(delivery, options.oldest());
-        }
         return options.sharedKey()
                 .flatMap(this::find)
                 .map(kept -> repeat(name, kept, this::ofThisCaller))
@@ -196,6 +193,11 @@ final class KeyedRun {
         Object command = handler.signature().read(json, state.binding().stored());
         valueHash = hashOf(handler, command);
         return handlers.command(handler, command, this);
+    }
+
+    /** Whether the command only records where another one goes. */
+    boolean isTarget() {
+        return Json.tagOf(json).startsWith(BuiltIn.PREFIX);
     }
 
     boolean isDelivery() {

@@ -26,8 +26,8 @@ public final class BuiltIn {
 
     /**
      * A worker gets no event that is so many or more after the oldest one that waits. Other services rely on this
-     * number when they forget the keys of deliveries, so it never grows. A worker that goes beyond it, with
-     * {@link GetWaiting}, sends {@link KeyOptions#oldest} instead.
+     * number when they forget the keys of deliveries, so it never grows. Single events may have a wider
+     * {@link DeliveryWindow}.
      */
     public static final int DELIVERY_WINDOW = 10_000;
 
@@ -72,7 +72,7 @@ public final class BuiltIn {
      * An event that waits.
      *
      * @param number counts the events of the topic
-     * @param index of the command that emitted it
+     * @param index of the command that emitted it, with the event's {@link DeliveryWindow}
      * @param time only makes the id of its delivery unique: a hash of the cluster id, or before feature level 2 the
      *     time of that command
      */
@@ -104,7 +104,7 @@ public final class BuiltIn {
     public record Settle(String consumer, long lease, List<Long> done, long after, int limit, boolean release)
             implements Command<Batch> {}
 
-    /** Asks for further events, however far they are from the oldest one. Null if the lease is no longer held. */
+    /** Asks for further events, as far as their windows allow. Null if the lease is no longer held. */
     @StoredAs("raft-waiting")
     public record GetWaiting(String consumer, long lease, long after, int limit, List<Long> again)
             implements Query<WaitingPage> {}
@@ -115,8 +115,9 @@ public final class BuiltIn {
      * @param oldest the number of the first event that waits, or of the next one
      * @param again the first of the events that were asked for by their numbers
      * @param events those that follow {@code after}
+     * @param hasMore whether more would have followed if the page were larger
      */
-    public record WaitingPage(long oldest, List<Waiting> again, List<Waiting> events) {}
+    public record WaitingPage(long oldest, List<Waiting> again, List<Waiting> events, boolean hasMore) {}
 
     /** Does nothing. Under an idempotency key, it records to which shard the command with that key goes. */
     @StoredAs("raft-target")

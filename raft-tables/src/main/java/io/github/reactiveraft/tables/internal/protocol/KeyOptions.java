@@ -13,8 +13,8 @@ import java.util.Optional;
  * @param sharedKey a key that other callers may send too. Those whose own key differs are refused
  * @param keepsOneKey whether the outcome is kept only under the shared key, or without one only under the key. It is
  *     still looked for under all of them
- * @param oldest for the id of a delivery, the number of the consumer's first event that may still be unfinished; 0 if
- *     its worker stays within the {@link BuiltIn#DELIVERY_WINDOW}
+ * @param overtakes whether the key's event is {@link BuiltIn#DELIVERY_WINDOW} or more ahead of an unfinished one. Only
+ *     a group whose leaders all read the {@link DeliveryWindow} takes that
  * @param late whether the command is no part of the delivery whose id it has, so that a key which is not found is new
  */
 @StoredAs("raft-once")
@@ -22,29 +22,29 @@ public record KeyOptions(
         Optional<String> alias,
         Optional<String> sharedKey,
         @Default("false") boolean keepsOneKey,
-        @Default("0") long oldest,
+        @Default("false") boolean overtakes,
         @Default("false") boolean late) {
 
-    public static final KeyOptions NONE = new KeyOptions(Optional.empty(), Optional.empty(), false, 0, false);
+    public static final KeyOptions NONE = new KeyOptions(Optional.empty(), Optional.empty(), false, false, false);
 
     public KeyOptions withAlias(String other) {
-        return new KeyOptions(Optional.of(other), sharedKey, keepsOneKey, oldest, late);
+        return new KeyOptions(Optional.of(other), sharedKey, keepsOneKey, overtakes, late);
     }
 
     public KeyOptions withSharedKey(String other) {
-        return new KeyOptions(alias, Optional.of(other), keepsOneKey, oldest, late);
+        return new KeyOptions(alias, Optional.of(other), keepsOneKey, overtakes, late);
     }
 
     public KeyOptions keepingOneKey() {
-        return new KeyOptions(alias, sharedKey, true, oldest, late);
+        return new KeyOptions(alias, sharedKey, true, overtakes, late);
     }
 
-    public KeyOptions withOldest(long number) {
-        return new KeyOptions(alias, sharedKey, keepsOneKey, number, late);
+    public KeyOptions overtaking() {
+        return new KeyOptions(alias, sharedKey, keepsOneKey, true, late);
     }
 
     public KeyOptions asLate() {
-        return new KeyOptions(alias, sharedKey, keepsOneKey, oldest, true);
+        return new KeyOptions(alias, sharedKey, keepsOneKey, overtakes, true);
     }
 
     /** Whether a command was rejected because its options need another release of the leader, or a feature level. */

@@ -133,7 +133,8 @@ public final class Declarations {
 
     public void consumer(DurableConsumer<?> consumer) {
         String name = Names.checked(consumer.name());
-        Definition.Outbox outbox = Definition.Outbox.of(name, event(consumer.eventType()));
+        Definition.Outbox outbox = Definition.Outbox.of(
+                name, event(consumer.eventType()), consumer.orderingKey().isPresent());
         Names.putOnce(outboxes, name, outbox, "consumers");
         own(outbox.table(), outbox.element());
     }

@@ -48,12 +48,15 @@ public final class Definition {
         }
     }
 
-    /** The events that wait for a durable consumer, in a table by their numbers. */
-    public record Outbox(EventType event, Table<Long, BuiltIn.Waiting> table, String element) {
+    /** The events that wait for a durable consumer, in a table by their numbers. It may have an ordering key. */
+    public record Outbox(EventType event, Table<Long, BuiltIn.Waiting> table, String element, boolean hasKey) {
 
-        static Outbox of(String consumer, EventType event) {
+        static Outbox of(String consumer, EventType event, boolean hasKey) {
             return new Outbox(
-                    event, Table.of(tableName(consumer), Long.class, BuiltIn.Waiting.class), "consumer " + consumer);
+                    event,
+                    Table.of(tableName(consumer), Long.class, BuiltIn.Waiting.class),
+                    "consumer " + consumer,
+                    hasKey);
         }
 
         public static String tableName(String consumer) {
@@ -118,7 +121,7 @@ public final class Definition {
             } else if (element.startsWith("consumer ")) {
                 events().values().stream()
                         .filter(event -> event.type().name().equals(description))
-                        .forEach(event -> moreOutboxes.put(name, Outbox.of(name, event)));
+                        .forEach(event -> moreOutboxes.put(name, Outbox.of(name, event, false)));
             }
         });
         moreOutboxes

@@ -34,14 +34,16 @@ class OrderingKeyTest {
                 .isEqualTo(keyOf("customer", "{\"Refunded\":{\"customer\":{\"number\":0,\"region\":\"NORTH\"}}}"))
                 .isEqualTo(keyOf("customer", "{\"OfALaterRelease\":{\"customer\":{\"region\":\"NORTH\"}}}"))
                 .isNotEqualTo(keyOf("customer", "{\"Charged\":{\"customer\":{\"region\":\"SOUTH\"}}}"));
-        assertThat(keyOf("coupon", "{\"Refunded\":{}}"))
-                .isEqualTo(keyOf("coupon", "{\"Charged\":{\"coupon\":\"none\"}}"));
-        assertThat(keyOf("coupon", "{\"Charged\":{}}")).contains("null");
-        assertThat(keyOf("customer.number", "{\"Charged\":{\"customer\":{}}}")).contains("0");
+        assertThat(keyOf("coupon", "{\"Refunded\":{\"coupon\":\"new\"}}"))
+                .isPresent()
+                .isEqualTo(keyOf("coupon", "{\"Charged\":{\"coupon\":\"new\"}}"));
+        assertThat(keyOf("customer.number", "{\"Charged\":{\"customer\":{\"number\":7}}}"))
+                .contains("7");
     }
 
     @Test
-    void laterEventWithoutTheFieldHasNoKey() {
+    void eventWithoutTheFieldHasNoKey() {
+        assertThat(keyOf("coupon", "{\"Refunded\":{}}")).isEmpty();
         assertThat(keyOf("coupon", "{\"OfALaterRelease\":{}}")).isEmpty();
         assertThat(keyOf("customer.region", "{\"Charged\":{}}")).isEmpty();
     }
