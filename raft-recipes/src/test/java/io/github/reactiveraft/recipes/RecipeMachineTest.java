@@ -89,7 +89,7 @@ class RecipeMachineTest {
                                     .content(UTF_8)
                                     .doesNotContainPattern(
                                             "reactiveraft\\.(?!recipes|api\\.[A-Z]|tables\\.internal\\.store\\."
-                                                    + "|api\\.session\\.(UserCodeGuard|SubscriberHooks|SharedSchedulers|PayloadCodec|LibraryFeature);)"));
+                                                    + "|api\\.session\\.(BlockingCalls|UserCodeGuard|SubscriberHooks|SharedSchedulers|PayloadCodec|LibraryFeature);)"));
         }
     }
 

@@ -26,7 +26,7 @@ class HeldUpgradeTest {
         try (var cluster = SimCluster.of(HELD::machine, spec -> {})) {
             cluster.startAll();
 
-            assertThat(versionInForce(cluster)).isCompletedWithValue(3);
+            assertThat(versionInForce(cluster)).isCompletedWithValue(4);
         }
     }
 

@@ -50,7 +50,7 @@ class NewServiceTest {
                     .map(CommandVersions::inForce)
                     .toFuture();
             cluster.advance(LIMIT);
-            assertThat(versions).isCompletedWithValue(3);
+            assertThat(versions).isCompletedWithValue(4);
         }
     }
 }

@@ -212,7 +212,7 @@ class ServiceClusterTest {
     }
 
     @Seeds(2)
-    void cancelledWorkerHandsOverAtOnceAndRepeatsNothing(RaftClusters clusters) {
+    void cancelledWorkerHandsOverWhenItsEffectReturnsAndRepeatsNoEarlierOne(RaftClusters clusters) {
         var cluster = clusters.simulated(SERVICE::machine);
         ServiceClient seats = client(cluster);
         List<Integer> mailed = new ArrayList<>();
@@ -220,7 +220,8 @@ class ServiceClusterTest {
                 .blockLast();
         Function<Delivery<Held>, Mono<Void>> mail = delivery ->
                 Mono.fromRunnable(() -> mailed.add(delivery.event().key().seat()));
-        Disposable first = seats.consume(MAILER, delivery -> mailed.size() < 2 ? mail.apply(delivery) : Mono.never())
+        Mono<Long> slow = Mono.delay(Duration.ofMillis(1_500), cluster.scheduler());
+        Disposable first = seats.consume(MAILER, delivery -> mailed.size() < 2 ? mail.apply(delivery) : slow)
                 .subscribe();
         cluster.advance(Duration.ofSeconds(1));
 

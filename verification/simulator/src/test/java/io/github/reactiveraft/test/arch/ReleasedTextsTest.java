@@ -33,7 +33,8 @@ class ReleasedTextsTest {
             transport/rsocket/internal/wire/RequestHeader | : check the addresses of peers
             tables/internal/machine/CommandCheck | is not at feature level
             tables/internal/machine/CommandCheck | has no idempotency keys
-            tables/internal/machine/CommandRunner | is not at feature level
+            tables/internal/protocol/Outcomes | is not at feature level
+            tables/internal/machine/KeyedRun | an event that its consumer has passed long ago
             tables/internal/machine/QueryRunner | 'The service has no '
             tables/internal/machine/StateView | 'The limit of a page must be at least 1, but is '
             tables/internal/protocol/RangeKeys | ' is not the cursor of a page of this range'
