@@ -57,10 +57,8 @@ final class ConsumerLease {
      * @param acknowledge makes a call for {@link #renewing} that acknowledges what is done, and releases if told to
      */
     Mono<Void> during(Mono<Void> work, Function<Boolean, Mono<?>> acknowledge) {
-        return Mono.usingWhen(
-                Mono.just(this),
-                held -> work.doOnCancel(() -> isDisposed = true),
-                held -> worker.calls.handOvers.track(end(acknowledge)));
+        return Mono.usingWhen(Mono.just(this), held -> work, held -> worker.calls.handOvers.track(end(acknowledge)))
+                .doOnCancel(() -> isDisposed = true);
     }
 
     /** For a call that renews the lease, and is empty if that is lost. */
