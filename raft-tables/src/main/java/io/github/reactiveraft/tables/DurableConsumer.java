@@ -2,8 +2,6 @@ package io.github.reactiveraft.tables;
 
 import io.github.reactiveraft.api.session.BlockingCalls;
 import io.github.reactiveraft.api.session.UserCodeGuard;
-import io.github.reactiveraft.tables.internal.client.EffectContext;
-import io.github.reactiveraft.tables.internal.json.OrderingKey;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -44,17 +42,10 @@ public final class DurableConsumer<E> {
      * }</pre>
      *
      * @param field the stored name of a field of the event, or a path like {@code order.customer}. Each record of a
-     *     sealed interface needs it, with the same type
-     * @throws IllegalArgumentException if an event has no such field
+     *     sealed interface needs it, with the same type. {@link ServiceBuilder#consumer} checks that
      */
     public DurableConsumer<E> orderedBy(String field) {
-        try {
-            new OrderingKey(eventType, field);
-        } catch (IllegalArgumentException invalid) {
-            throw new IllegalArgumentException(
-                    "The ordering key of the consumer " + name + ": " + invalid.getMessage(), invalid);
-        }
-        return new DurableConsumer<>(name, eventType, field);
+        return new DurableConsumer<>(name, eventType, Objects.requireNonNull(field, "field"));
     }
 
     /**
@@ -75,20 +66,6 @@ public final class DurableConsumer<E> {
     public static <T> Mono<T> blocking(Callable<? extends @Nullable T> call) {
         return UserCodeGuard.around(BlockingCalls.<T>call(
                 call, "DurableConsumer.blocking is not in an effect: return it as a part of the effect's Mono"));
-    }
-
-    /**
-     * Makes the commands of a call a part of a delivery. They are then rejected, and do not run again, if their
-     * {@link ServiceClient#submit(Command, String) keys} may have expired, as after a long pause of the process. What
-     * an effect returns is a part of its delivery anyway, so use this only where that chain is broken:
-     *
-     * <pre>{@code
-     * DurableConsumer.partOf(delivery, bank.submit(new Credit(account, 100), delivery.id())).block();
-     * }</pre>
-     */
-    public static <R> Mono<R> partOf(Delivery<?> delivery, Mono<R> call) {
-        String id = delivery.id();
-        return call.contextWrite(context -> EffectContext.binding(context, id));
     }
 
     /** The field that was passed to {@link #orderedBy}, if any. */

@@ -8,7 +8,9 @@ import io.github.reactiveraft.api.session.UserCodeGuard;
 import io.github.reactiveraft.tables.internal.client.Calls;
 import io.github.reactiveraft.tables.internal.client.CommandNumbers;
 import io.github.reactiveraft.tables.internal.client.ConsumerWorker;
+import io.github.reactiveraft.tables.internal.client.EffectContext;
 import io.github.reactiveraft.tables.internal.client.ShardRouter;
+import io.github.reactiveraft.tables.internal.json.OrderingKey;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
@@ -201,8 +203,8 @@ public final class ServiceClient {
      * <p>A key that begins with a {@link Delivery#id} is kept for as long as its event can be delivered again. A
      * {@link HandlerException} is not kept for it, so that the event gets through once the handler is fixed. With such
      * a key, {@link RaftException.Rejected} takes the place of {@link Refusal.KeyReused} and
-     * {@link Refusal.QuotaExceeded}. Once such a key may have expired, a command that is {@link DurableConsumer#partOf
-     * part of} that delivery is rejected. For any other, such as a late callback, the key counts as new.
+     * {@link Refusal.QuotaExceeded}. Once such a key may have expired, a command that is {@link #partOf part of} that
+     * delivery is rejected. For any other, such as a late callback, the key counts as new.
      *
      * @param idempotencyKey 1 to 255 characters. All callers share the keys of a service or shard, so begin a key that
      *     a user has chosen with the id of that user
@@ -385,11 +387,12 @@ public final class ServiceClient {
      * }</pre>
      *
      * @param concurrency the most effects at a time for each shard, from 1 to 10,000
-     * @throws IllegalArgumentException if the concurrency is outside its range, or the consumer has no ordering key
+     * @throws IllegalArgumentException if the concurrency is outside its range, or the consumer has no valid ordering
+     *     key
      */
     public <E> Mono<Void> consume(
             DurableConsumer<E> consumer, int concurrency, Function<Delivery<E>, ? extends Publisher<?>> effect) {
-        if (consumer.orderingKey().isEmpty()) {
+        if (OrderingKey.of(consumer).isEmpty()) {
             throw new IllegalArgumentException("The consumer " + consumer.name()
                     + " has no ordering key: name the field with orderedBy(), such as that of a customer's id");
         }
@@ -423,5 +426,19 @@ public final class ServiceClient {
         ConsumerWorker.Parallelism<E> parallelism =
                 new ConsumerWorker.Parallelism<>(concurrency, Objects.requireNonNull(orderingKey, "orderingKey"));
         return UserCodeGuard.around(Mono.defer(() -> router.consume(consumer, parallelism, effect)));
+    }
+
+    /**
+     * Makes the commands of a call a part of a delivery. They are then rejected, and do not run again, if their
+     * {@link #submit(Command, String) keys} may have expired, as after a long pause of the process. What an effect
+     * returns is a part of its delivery anyway, so use this only where that chain is broken:
+     *
+     * <pre>{@code
+     * ServiceClient.partOf(delivery, bank.submit(new Credit(account, 100), delivery.id())).block();
+     * }</pre>
+     */
+    public static <R> Mono<R> partOf(Delivery<?> delivery, Mono<R> call) {
+        String id = delivery.id();
+        return call.contextWrite(context -> EffectContext.binding(context, id));
     }
 }

@@ -221,7 +221,7 @@ class OrderedConsumerTest {
         Delivery<Charge> first = seen.get(0);
         Supplier<Mono<Integer>> again = () -> bank.submit(new Credit("a"), first.id());
 
-        StepVerifier.create(hosts.drive(DurableConsumer.partOf(first, again.get())))
+        StepVerifier.create(hosts.drive(ServiceClient.partOf(first, again.get())))
                 .verifyErrorMatches(failure -> failure instanceof RaftException.Rejected
                         && String.valueOf(failure.getMessage()).contains("long ago"));
         StepVerifier.create(hosts.drive(again.get().concatWith(again.get())))
@@ -258,7 +258,7 @@ class OrderedConsumerTest {
                 .hasMessageContaining("leave out the function");
         assertThatThrownBy(() -> shop.consume(DurableConsumer.of("payments", Charge.class), 8, this::pay))
                 .hasMessageContaining("orderedBy");
-        assertThatThrownBy(() -> PAYMENTS.orderedBy("customer"))
+        assertThatThrownBy(() -> shop(PAYMENTS.orderedBy("customer")))
                 .hasMessageContaining("no field 'customer', only [merchant, number, note]");
     }
 }

@@ -21,10 +21,9 @@ final class OrderingKeys {
             return event ->
                     byValue(() -> function.apply(worker.deliveryOf(event).event()));
         }
-        String field = worker.consumer.orderingKey().orElseThrow();
-        OrderingKey declared = new OrderingKey(worker.consumer.eventType(), field);
+        OrderingKey declared = OrderingKey.of(worker.consumer).orElseThrow();
         return event ->
-                declared.of(Json.utf8(event.json())).<Object>map(key -> key).orElse(EventQueues.ANY_KEY);
+                declared.in(Json.utf8(event.json())).<Object>map(key -> key).orElse(EventQueues.ANY_KEY);
     }
 
     /** @param key decodes the event anew in each call */

@@ -1,5 +1,6 @@
 package io.github.reactiveraft.tables.internal.json;
 
+import io.github.reactiveraft.tables.DurableConsumer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +21,7 @@ public final class OrderingKey {
     private final List<RecordField> path;
 
     /** Throws {@link IllegalArgumentException} unless each event has this field, with the same type. */
-    public OrderingKey(Class<?> eventType, String dottedNames) {
+    OrderingKey(Class<?> eventType, String dottedNames) {
         isSealed = !eventType.isRecord();
         List<RecordType> events =
                 TypeMapper.records(eventType).stream().map(TypeMapper::record).toList();
@@ -31,6 +32,16 @@ public final class OrderingKey {
         if (Set.copyOf(types.values()).size() > 1) {
             throw new IllegalArgumentException(
                     "'" + dottedNames + "' needs the same type in all events, but has " + types);
+        }
+    }
+
+    /** Empty if the consumer declares none. Throws {@link IllegalArgumentException} if it is not valid. */
+    public static Optional<OrderingKey> of(DurableConsumer<?> consumer) {
+        try {
+            return consumer.orderingKey().map(field -> new OrderingKey(consumer.eventType(), field));
+        } catch (IllegalArgumentException invalid) {
+            throw new IllegalArgumentException(
+                    "The ordering key of the consumer " + consumer.name() + ": " + invalid.getMessage(), invalid);
         }
     }
 
@@ -58,7 +69,7 @@ public final class OrderingKey {
      * A text that is equal for equal keys. It is empty if the JSON lacks the field. That need not mean its default: the
      * event may be older than the field, or of a later release.
      */
-    public Optional<String> of(byte[] event) {
+    public Optional<String> in(byte[] event) {
         byte @Nullable [] json = isSealed ? RawJson.fields(event).get(Json.tagOf(event)) : event;
         for (int i = 0; i < path.size() && json != null; i++) {
             json = RawJson.fields(json).get(path.get(i).name());

@@ -9,6 +9,7 @@ import io.github.reactiveraft.tables.Transaction;
 import io.github.reactiveraft.tables.View;
 import io.github.reactiveraft.tables.internal.json.JsonType;
 import io.github.reactiveraft.tables.internal.json.Names;
+import io.github.reactiveraft.tables.internal.json.OrderingKey;
 import io.github.reactiveraft.tables.internal.json.RecordType;
 import io.github.reactiveraft.tables.internal.json.TypeMapper;
 import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
@@ -134,7 +135,7 @@ public final class Declarations {
     public void consumer(DurableConsumer<?> consumer) {
         String name = Names.checked(consumer.name());
         Definition.Outbox outbox = Definition.Outbox.of(
-                name, event(consumer.eventType()), consumer.orderingKey().isPresent());
+                name, event(consumer.eventType()), OrderingKey.of(consumer).isPresent());
         Names.putOnce(outboxes, name, outbox, "consumers");
         own(outbox.table(), outbox.element());
     }

@@ -22,7 +22,7 @@ class OrderingKeyTest {
     record Refunded(Customer customer, @Default("none") String coupon, String amount) implements Payment {}
 
     private static Optional<String> keyOf(String field, String event) {
-        return new OrderingKey(Payment.class, field).of(Json.utf8(event));
+        return new OrderingKey(Payment.class, field).in(Json.utf8(event));
     }
 
     @Test
