@@ -83,7 +83,9 @@ class WholeClusterTest extends HostFixture {
     }
 
     private Run await(String command, String text) {
+        // A command ends with an error if it is interrupted, so the timeout of the test would not end this.
         return Stream.generate(() -> raft(command))
+                .limit(5_000)
                 .filter(run -> (run.out() + run.err()).contains(text))
                 .findFirst()
                 .orElseThrow();
@@ -145,7 +147,7 @@ class WholeClusterTest extends HostFixture {
         maxFeatureLevel = 4;
         start(2);
 
-        await("versions --group a", "Version 3 is in force");
+        await("versions --group a", "Version 4 is in force");
         assertThat(raft("versions").done()).contains("no longer possible").doesNotContain("held back");
 
         raft("groups backup DIR/all").done();
@@ -154,7 +156,7 @@ class WholeClusterTest extends HostFixture {
         start(1);
         until(Placement::isBalanced);
         assertThat(raft("groups restore DIR/all --as b --directory DIR/h1").failed(1))
-                .contains("needs feature level 3");
+                .contains("needs feature level 4");
         assertThat(raft("groups restore DIR/all/a.backup --as b --kind greeter --replicas 1 --directory DIR/h1")
                         .err())
                 .contains("Check 'raft versions' before you roll back");
