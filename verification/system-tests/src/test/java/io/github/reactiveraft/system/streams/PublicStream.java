@@ -92,7 +92,8 @@ record PublicStream(String owner, Supplier<Object> target, Method method, Produc
             case "Table" -> Product.TOUCHES;
             case "Range" -> Range.all();
             case "Class" -> Product.Touched.class;
-            case "DurableConsumer" -> Product.CONSUMER;
+            case "DurableConsumer" ->
+                method.getParameterCount() == 3 ? Product.CONSUMER.orderedBy("key") : Product.CONSUMER;
             case "RaftNode" -> product.recipesNode();
             case "Scheduler" -> Schedulers.parallel();
             case "RecipeName" -> RecipeName.of("lock", "free");
