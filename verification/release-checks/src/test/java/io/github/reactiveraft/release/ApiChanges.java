@@ -26,9 +26,9 @@ import javassist.bytecode.ByteArray;
  */
 final class ApiChanges {
 
-    /** The adapters of the recipes extend their classes, which no jar of ours contains. */
-    private static final Pattern OPTIONAL_LIBRARIES =
-            Pattern.compile("(io\\.github\\.bucket4j|net\\.javacrumbs\\.shedlock|org\\.springframework)\\..*");
+    /** The adapters of the recipes and the starter extend their classes, which no jar of ours contains. */
+    private static final Pattern OPTIONAL_LIBRARIES = Pattern.compile(
+            "(io\\.github\\.bucket4j|net\\.javacrumbs\\.shedlock|org\\.springframework|org\\.springdoc)\\..*");
 
     private final SortedSet<String> lines = new TreeSet<>();
 
