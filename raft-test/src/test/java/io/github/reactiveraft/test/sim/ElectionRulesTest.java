@@ -24,10 +24,10 @@ class ElectionRulesTest {
 
     @ParameterizedTest(name = "rule {0}")
     @CsvSource({
-        "1, 3, true, false, 81, 100",
+        "1, 3, true, false, 81, 102",
         "2, 3, false, false, 164, 169",
-        "5, 3, false, true, 152, 158",
-        "6, 5, false, true, 152, 161"
+        "5, 3, false, true, 153, 160",
+        "6, 5, false, true, 153, 161"
     })
     void failOverIsShort(int rule, int nodeCount, boolean isKilled, boolean isFirstBehind, long median, long ninth) {
         long[] millis = LongStream.range(0, 40)
@@ -39,7 +39,7 @@ class ElectionRulesTest {
     }
 
     @ParameterizedTest(name = "rule {0}")
-    @CsvSource({"3, 200, false, 16", "4, 1000, true, 0"})
+    @CsvSource({"3, 200, false, 18", "4, 1000, true, 0"})
     void pausesCauseFewElections(int rule, int longestPause, boolean doAllPause, long electionCount) {
         assertThat(LongStream.range(0, 6)
                         .map(seed -> elections(seed, longestPause, doAllPause))

@@ -73,10 +73,12 @@ class LargeTransferTest {
         try (Transfer transfer = new Transfer(48)) {
             transfer.link().slow(Duration.ofMillis(3), Duration.ZERO);
             transfer.awaitMib(20);
-            long narrowNanos = transfer.awaitMib(32);
-            transfer.awaitMib(34);
+            // With 512 KiB in flight, 12 MiB take more than twice as long.
+            long limit = Duration.ofMillis(65).toNanos();
 
-            assertThat(transfer.awaitMib(46)).isLessThan(narrowNanos / 2);
+            assertThat(transfer.awaitMib(32)).isLessThan(limit);
+            transfer.awaitMib(34);
+            assertThat(transfer.awaitMib(46)).isLessThan(limit);
         }
     }
 
