@@ -46,7 +46,7 @@ final class ParallelDeliveries<E> {
     private final boolean passesWindow;
     private final EventQueues queues;
     private final EventFetcher fetcher;
-    private final Patience patience;
+    private final FailureTimeout failureTimeout;
 
     // Both hold one event of each key at most.
     private final Feed<Mono<Void>> runnable = new Feed<>();
@@ -79,7 +79,7 @@ final class ParallelDeliveries<E> {
         this.queues = new EventQueues(passesWindow);
         this.fetcher = new EventFetcher(worker, lease, passesWindow);
         this.settledAt = timers.now(TimeUnit.NANOSECONDS);
-        this.patience = new Patience(settledAt);
+        this.failureTimeout = new FailureTimeout(settledAt);
     }
 
     /** Ends when all events are done, or the lease is lost or given up. */
@@ -105,7 +105,7 @@ final class ParallelDeliveries<E> {
     }
 
     private Mono<Void> retry(Entry entry) {
-        return Mono.defer(() -> patience.isGivingUp()
+        return Mono.defer(() -> failureTimeout.isGivingUp()
                 ? Mono.fromRunnable(
                         () -> paused.add(Mono.delay(FETCH_PAUSE, timers).thenReturn(entry)))
                 : attempt(entry));
@@ -130,14 +130,14 @@ final class ParallelDeliveries<E> {
     }
 
     private void succeeded(Entry entry) {
-        patience.onSuccess(timers.now(TimeUnit.NANOSECONDS));
+        failureTimeout.onSuccess(timers.now(TimeUnit.NANOSECONDS));
         queues.succeeded(entry).ifPresent(this::begin);
     }
 
     private Mono<Entry> pauseAfter(Throwable failure, Entry entry) {
         int count = queues.failed(entry);
         long now = timers.now(TimeUnit.NANOSECONDS);
-        patience.onFailure(now - entry.begunAt, now, queues);
+        failureTimeout.onFailure(now - entry.begunAt, now, queues);
         long millis = Math.min(BuiltIn.LEASE.toMillis(), Calls.PAUSE.toMillis() << Math.min(count - 1, Byte.SIZE));
         boolean isReported = now - entry.firstBegunAt >= REPORT_AFTER.toNanos()
                 && (queues.failingCount() <= REPORTED_KEYS
@@ -162,7 +162,7 @@ final class ParallelDeliveries<E> {
         if (queues.isEmpty()) {
             return !mayHaveMore || withoutKey != null;
         }
-        return patience.hasGivenUp(timers.now(TimeUnit.NANOSECONDS), queues);
+        return failureTimeout.hasGivenUp(timers.now(TimeUnit.NANOSECONDS), queues);
     }
 
     /** False if the lease is lost. */
@@ -189,7 +189,7 @@ final class ParallelDeliveries<E> {
                         pageEvents = Math.min(2 * pageEvents, worker.maxPageEvents);
                     }
                     if (wantsMore && next.hasMore()) {
-                        patience.onReading(now - TICK.toNanos(), timers.now(TimeUnit.NANOSECONDS));
+                        failureTimeout.onReading(now - TICK.toNanos(), timers.now(TimeUnit.NANOSECONDS));
                     }
                     queues.acknowledged(done.size());
                     oldest = Math.max(oldest, next.oldest());
@@ -232,7 +232,7 @@ final class ParallelDeliveries<E> {
         if (withoutKey instanceof InvalidValueException unreadable) {
             return Mono.error(unreadable);
         }
-        return patience.isGivingUp() || withoutKey != null
+        return failureTimeout.isGivingUp() || withoutKey != null
                 ? Mono.delay(ConsumerWorker.POLL.plus(FETCH_PAUSE), timers).then()
                 : Mono.empty();
     }

@@ -6,12 +6,12 @@ import java.time.Duration;
  * Decides when a worker whose effects only fail gives another one a chance, because the fault may be its own. All times
  * are in nanoseconds. For any thread.
  */
-final class Patience {
+final class FailureTimeout {
 
     private static final Duration LEAST = Duration.ofSeconds(30);
     private static final Duration LONGEST = Duration.ofMinutes(10);
 
-    /** The next lease reads the backlog again, and new events wait meanwhile. So it waits so much longer than that. */
+    /** New events wait while the next lease reads the backlog again, so the timeout is a multiple of that time. */
     private static final int TIMES_THE_READING = 10;
 
     private long progressAt;
@@ -21,7 +21,7 @@ final class Patience {
     /** Until when it waits for the attempts that still run. */
     private long givesUpAt;
 
-    Patience(long now) {
+    FailureTimeout(long now) {
         progressAt = now;
     }
 

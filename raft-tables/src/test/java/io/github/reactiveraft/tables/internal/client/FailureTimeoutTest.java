@@ -4,15 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-class PatienceTest {
+class FailureTimeoutTest {
 
     private static final long SECOND = 1_000_000_000L;
 
-    private final Patience patience = new Patience(0);
+    private final FailureTimeout failureTimeout = new FailureTimeout(0);
 
     private boolean givesUpAtFailure(long second) {
-        patience.onFailure(0, second * SECOND, new EventQueues(true));
-        return patience.isGivingUp();
+        failureTimeout.onFailure(0, second * SECOND, new EventQueues(true));
+        return failureTimeout.isGivingUp();
     }
 
     @Test
@@ -24,7 +24,7 @@ class PatienceTest {
     @Test
     void workerReadsALongBacklogToItsEndAndDoesNotSoonReadItAgain() {
         for (long second = 1; second <= 40; second++) {
-            patience.onReading((second - 1) * SECOND, second * SECOND);
+            failureTimeout.onReading((second - 1) * SECOND, second * SECOND);
             assertThat(givesUpAtFailure(second)).isFalse();
         }
 
