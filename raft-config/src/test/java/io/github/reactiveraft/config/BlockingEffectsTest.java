@@ -118,7 +118,9 @@ class BlockingEffectsTest {
 
     @Test
     void cancelledCallKeepsItsThread() throws InterruptedException {
-        Scheduler pool = Schedulers.newBoundedElastic(2, 10, "calls");
+        // A thread for each call, because a full pool shares its busy threads. A thread is still busy for a moment
+        // after its call's result has arrived.
+        Scheduler pool = Schedulers.newBoundedElastic(4, 10, "calls");
         BlockingCalls calls = new BlockingCalls(() -> {}, () -> pool, Schedulers.immediate());
         Disposable hung = write(new Delivery<>("1", new Changed("o1", "paid")))
                 .contextWrite(calls::enclose)
