@@ -51,9 +51,9 @@ final class MembershipRules {
 
     /**
      * A leader first commits an entry of its own term: until then, an earlier leader's change may still come back. Then
-     * one change is committed before the next one is appended. Only the way back from a joint membership may be taken
-     * at any time, for the case that the new voters have failed: it needs the old ones, and these have a say in all
-     * memberships that any log can have.
+     * one change is committed before the next one is appended. Only the way back from a joint membership need not wait
+     * for that, because the new voters may have failed. It needs a majority of the old voters, as do the joint
+     * membership and the one before it. The thesis has no such step; {@code docs/internals/membership.md} proves it.
      *
      * <p>Without the first rule: a joint membership of A, B, C and D, E, F is committed. D appends the step to D, E, F,
      * which nobody else gets. B is elected, takes the way back at once, and commits it with C. E has no entry of B's
