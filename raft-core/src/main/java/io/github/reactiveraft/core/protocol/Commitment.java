@@ -70,8 +70,10 @@ final class Commitment {
     /**
      * The index up to which a majority has the log on disk, the leader's own disk included.
      *
-     * <p>If the leader's memory counted: A sends 1/5 while it is still writing it, and commits it when B answers. A
-     * crashes and loses the entry. Then A and C elect a leader without it.
+     * <p>This is the first of two guards: {@link #advance} also keeps commitIndex within the leader's disk. If both
+     * took the leader's memory instead: A sends 1/5 while it is still writing it, and commits it when B answers. A
+     * crashes and loses the entry. Then A and C elect a leader without it. With only the second guard, no client would
+     * be answered early, but {@link #knownIndex} would name an entry that a crash can still undo.
      */
     long agreed(Quorum quorum, NodeId self, long durableIndex) {
         return quorum.agreedIndex(node -> node.equals(self) ? durableIndex : matchIndexes.getOrDefault(node, 0L));

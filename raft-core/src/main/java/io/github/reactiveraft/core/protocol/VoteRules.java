@@ -13,7 +13,15 @@ import io.github.reactiveraft.core.protocol.Effect.RestartElectionTimer;
 import io.github.reactiveraft.core.protocol.Event.PreVoteReceived;
 import io.github.reactiveraft.core.protocol.Event.VoteReceived;
 
-/** Decides who gets this node's vote (§5.2, §5.4.1) and pre-vote (thesis §9.6). */
+/**
+ * Decides who gets this node's vote (§5.2, §5.4.1) and pre-vote (thesis §9.6).
+ *
+ * <p>A node that takes itself for a learner votes too, because its log may lack the entry that has made it a voter
+ * (thesis §4.1). That is safe: a candidate counts only the voters of its own membership.
+ *
+ * <p>Otherwise: A and B commit the entries that make C the third voter, and A fails before C has them. B needs C's
+ * vote, but only a leader could tell C that it has one. Nobody is elected, although two of three voters run.
+ */
 final class VoteRules {
 
     private final NodeState state;
