@@ -193,7 +193,10 @@ public final class LostMajority {
         return survivors.stream().map(Survivor::found).toList();
     }
 
-    /** The one with the best log: the latest last term, then the longest (§5.4.1). */
+    /**
+     * The directory from which a recovery goes on. It has the best log: the one whose last entry has the latest term,
+     * and among those the longest (§5.4.1).
+     */
     public StorageInspection best() {
         return best.found();
     }
@@ -205,7 +208,10 @@ public final class LostMajority {
                 .findFirst();
     }
 
-    /** The last entry of the best log. */
+    /**
+     * The term and index of the last entry in the {@link #best} directory. A recovery keeps the log up to this entry,
+     * whether or not it was committed, and loses any later ones.
+     */
     public EntryId lastEntry() {
         return best.lastEntry();
     }
@@ -218,7 +224,7 @@ public final class LostMajority {
                 : snapshots.get(snapshots.size() - 1).lastIncluded();
     }
 
-    /** The voters as far as the best log knows, those that are being replaced included. */
+    /** The voters of the last membership in the best log; during a change, both the old and the new ones. */
     public SortedSet<NodeId> voters() {
         SortedSet<NodeId> voters = new TreeSet<>(best.membership().voters());
         voters.addAll(best.membership().outgoing());

@@ -44,12 +44,15 @@ public final class Traffic {
         return requests(new Link(from, to)::equals);
     }
 
-    /** The number of bytes between all members. */
+    /**
+     * The bytes of all requests that members have sent each other, even if they were lost, and of all replies that have
+     * arrived. A message that the network has duplicated counts once.
+     */
     public long byteCount() {
         return counts.values().stream().mapToLong(count -> count.bytes).sum();
     }
 
-    /** Bytes from one member to another. */
+    /** The part of {@link #byteCount()} that went in one direction between two members. */
     public long byteCount(NodeId from, NodeId to) {
         return count(from, to).bytes;
     }

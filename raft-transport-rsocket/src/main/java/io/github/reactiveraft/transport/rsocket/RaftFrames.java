@@ -39,7 +39,8 @@ public final class RaftFrames {
     public sealed interface Received {
 
         /**
-         * An undamaged request for this node, within the limits of any member.
+         * An undamaged request that is addressed to this node, its cluster and its group. Its size is checked against
+         * the highest limits that a member can have, not against this node's settings, because the sender's may differ.
          *
          * @param from the sender
          */
