@@ -2,6 +2,7 @@
 # Replaces the outdated pods of a StatefulSet, one by one: update.sh NAME [kubectl options]
 #
 # Each pod is evicted, so the disruption budget decides: no pod goes while another member is down or catches up.
+# If two or more pods stay unready for a minute, the script names them and exits with 1.
 # It is safe to interrupt this script and to run it again.
 set -eu
 name=${1:?Usage: update.sh NAME [kubectl options]}
@@ -12,6 +13,7 @@ allowed=$(kubectl "$@" get poddisruptionbudget "$name" -o jsonpath='{.spec.maxUn
 [ "$allowed" = 1 ] || { echo "The disruption budget $name must have maxUnavailable: 1" >&2; exit 1; }
 
 last=
+blocked=0
 while :; do
     state=$(kubectl "$@" get statefulset "$name" -o go-template='{{.metadata.namespace}} {{.metadata.generation}}
         {{- " "}}{{.status.observedGeneration}} {{.status.updateRevision}} {{.spec.replicas}} {{or .status.readyReplicas 0}}
@@ -24,6 +26,27 @@ END
         [ "$progress" = "$last" ] || echo "$progress"
         last=$progress
         [ "$updated $ready" != "$wanted $wanted" ] || exit 0
+
+        # With two unready pods, the budget refuses to evict any running pod. An election causes that only briefly.
+        if [ $((wanted - ready)) -ge 2 ]; then blocked=$((blocked + 1)); else blocked=0; fi
+        if [ "$blocked" -gt 30 ]; then
+            pods=$(kubectl "$@" get pods -l "app=$name" \
+                -o jsonpath='{range .items[*]} {.metadata.name}={.status.conditions[?(@.type=="Ready")].status}{end}')
+            unready=
+            ordinal=0
+            while [ "$ordinal" -lt "$wanted" ]; do
+                case "$pods " in
+                    *" $name-$ordinal=True "*) ;;
+                    *) unready="$unready $name-$ordinal" ;; # Also a pod that does not exist.
+                esac
+                ordinal=$((ordinal + 1))
+            done
+            if [ -n "$unready" ]; then
+                echo "The update cannot go on, because these pods are not ready:$unready" >&2
+                echo "Repair them, or delete them one at a time if the new manifest does that. Then run this again." >&2
+                exit 1
+            fi
+        fi
 
         outdated=$(kubectl "$@" get pods -l "app=$name,controller-revision-hash!=$revision" -o jsonpath='{.items[*].metadata.name}')
         for pod in $outdated; do
