@@ -28,6 +28,9 @@ public interface HostAdmin {
      * shards, they stay as they are, so an application can call this at every start, even while the catalog has no
      * leader. Only {@link GroupSpec#withReplicasUpTo} can add replicas to them. It does not wait for learners.
      *
+     * <p>If a host has no memory for a state {@link GroupSpec#withImportFrom from a backup}, the call deletes the group
+     * with the files that the host has taken for it, and fails with {@link RaftException.Rejected}.
+     *
      * @return fails with {@link RaftException.Unavailable} and the reason after 30 s without progress
      */
     Mono<Void> createGroup(GroupSpec spec);

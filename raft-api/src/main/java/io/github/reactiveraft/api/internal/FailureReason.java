@@ -49,7 +49,9 @@ public enum FailureReason {
     /** The peer takes no entries, because its disk is full. */
     DISK_FULL,
     /** The peer takes no entries, because its disk has stalled. */
-    DISK_STALLED;
+    DISK_STALLED,
+    /** A host has no memory for the state of a group from a backup, so the group was deleted again. */
+    IMPORT_REFUSED;
 
     /** Causes may form a cycle. */
     private static final int MAX_CAUSE_COUNT = 16;

@@ -6,8 +6,10 @@ import io.github.reactiveraft.api.ReadMode;
 import io.github.reactiveraft.api.ReadToken;
 import io.github.reactiveraft.api.host.Placement;
 import io.github.reactiveraft.api.session.Fields;
+import io.github.reactiveraft.api.session.MemberReport;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
@@ -43,6 +45,10 @@ final class CatalogCalls {
     Mono<Placement> local(String name) {
         return client.flatMap(catalog -> catalog.read(CatalogCodecs.PLACEMENT + name, ReadMode.local(ReadToken.at(0))))
                 .map(PlacementReport::decode);
+    }
+
+    Mono<List<MemberReport>> reports() {
+        return client.flatMap(catalog -> MemberReport.from(catalog.admin(), null));
     }
 
     Flux<Placement> progress(Predicate<Placement> isDone) {

@@ -5,6 +5,7 @@ import static io.github.reactiveraft.api.host.internal.CatalogCalls.count;
 
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.host.GroupId;
 import io.github.reactiveraft.api.host.GroupSpec;
 import io.github.reactiveraft.api.host.GroupStatus;
 import io.github.reactiveraft.api.host.HostStatus;
@@ -38,14 +39,44 @@ final class GroupChanges {
                 now -> now.groups().isEmpty() && !hasEnoughHosts(now, spec)
                         ? count(now.hosts().values(), host -> host.kinds().isEmpty() && !host.isDraining())
                         : 0);
-        Mono<Void> created = registered
-                .then(submitSpec("create", spec)
-                        .onErrorResume(RaftException.NewerVersion.class, held -> createPlain(spec, held)))
-                .then(catalog.await(
-                        spec.name(),
-                        now -> count(
-                                existing(now, spec), group -> group.clusterId().isEmpty())));
-        return spec.importHost().isPresent() ? created : Mono.firstWithSignal(created, served(spec));
+        Mono<Void> submitted = registered.then(submitSpec("create", spec)
+                .onErrorResume(RaftException.NewerVersion.class, held -> createPlain(spec, held)));
+        Mono<Void> serving = catalog.await(
+                spec.name(),
+                now -> count(existing(now, spec), group -> group.clusterId().isEmpty()));
+        return spec.importHost().isPresent()
+                ? submitted.then(imported(spec, serving))
+                : Mono.firstWithSignal(submitted.then(serving), served(spec));
+    }
+
+    /** Loading a large state is progress, although the placement stays the same. */
+    private Mono<Void> imported(GroupSpec spec, Mono<Void> serving) {
+        ImportWatch watch = new ImportWatch(catalog, timers, spec);
+        Mono<Void> loaded = serving.retryWhen(Retry.from(failures -> failures.map(Retry.RetrySignal::failure)
+                .concatMap(failure -> Mono.just(failure)
+                        .ofType(RaftException.Unavailable.class)
+                        .filterWhen(stalled -> watch.isLoading())
+                        .switchIfEmpty(Mono.error(failure)))));
+        return Mono.firstWithSignal(loaded.then(Mono.<String>empty()), watch.refusal())
+                .flatMap(reason -> withdraw(spec, reason));
+    }
+
+    /** Shards that serve may have acknowledged commands, so then the operator has to decide. */
+    private Mono<Void> withdraw(GroupSpec spec, String reason) {
+        return catalog.read(spec.name()).flatMap(now -> {
+            List<GroupStatus> shards = List.copyOf(existing(now, spec));
+            long servingCount = count(shards, group -> group.clusterId().isPresent());
+            if (servingCount == shards.size()) {
+                return Mono.empty();
+            }
+            if (servingCount > 0) {
+                return Mono.error(new RaftException.Unavailable(
+                        reason + ". Then restart the group, which is kept because some of its shards serve"));
+            }
+            return delete(spec.name(), shards.stream().map(GroupStatus::id).toList())
+                    .then(Mono.error(() -> FailureReason.IMPORT_REFUSED.attachTo(
+                            new RaftException.Rejected(spec.name() + " is not restored. " + reason, null))));
+        });
     }
 
     /** An application that creates its groups at each start must get through a rolling upgrade. */
@@ -86,9 +117,12 @@ final class GroupChanges {
         return Mono.defer(() -> catalog.read(GroupSpec.requireName("group", name)))
                 .map(now -> now.groups().values().stream().map(GroupStatus::id).toList())
                 .filter(ids -> !ids.isEmpty())
-                .flatMap(ids -> catalog.submit("delete", ids.get(0))
-                        .then(catalog.await(
-                                name, now -> count(now.groups().values(), group -> ids.contains(group.id())))));
+                .flatMap(ids -> delete(name, ids));
+    }
+
+    private Mono<Void> delete(String name, List<GroupId> ids) {
+        return catalog.submit("delete", ids.get(0))
+                .then(catalog.await(name, now -> count(now.groups().values(), group -> ids.contains(group.id()))));
     }
 
     Flux<Placement> move(GroupSpec spec) {

@@ -36,6 +36,12 @@ final class ReplicaSlot {
     /** Whether that is because it had to stop, and not because a start or a deletion has failed. */
     boolean hasStopped;
 
+    /** Why its imported state has no room, or empty. It is not tried again until the group or the host restarts. */
+    String refusal = "";
+
+    /** The tick in which its imported state was first seen to be whole. */
+    long loadedAt = Long.MAX_VALUE;
+
     /** The tick before which nothing is tried again. */
     long retryAt;
 
@@ -64,6 +70,16 @@ final class ReplicaSlot {
             return Goal.STOP;
         }
         return isCurrent && view != null && !group.isHeldBy(self) && !mayBeNeeded(view, group) ? Goal.DELETE : Goal.RUN;
+    }
+
+    void refuse(String reason) {
+        refusal = reason;
+        problem = reason;
+    }
+
+    void forgetRefusal() {
+        problem = refusal.isEmpty() ? problem : "";
+        refusal = "";
     }
 
     /** Whether the group counts on the directory that is here now, so that an earlier one can never return. */

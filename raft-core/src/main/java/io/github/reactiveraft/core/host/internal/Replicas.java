@@ -55,6 +55,7 @@ final class Replicas {
     private final HostedReplica.Shared shared;
     private final SortedMap<String, ReplicaSlot> slots = new TreeMap<>();
     private final JournalCleanup journals;
+    private final Imports imports;
     private final RunningReplicas running = new RunningReplicas();
 
     private final Map<String, HostedReplica> routes = new ConcurrentSkipListMap<>();
@@ -84,6 +85,7 @@ final class Replicas {
         this.heaps = heaps;
         this.shared = shared;
         this.journals = new JournalCleanup(parts, loop, slots.values());
+        this.imports = new Imports(parts.self(), loop, heaps, slots);
         onDisk.forEach(this::found);
     }
 
@@ -138,6 +140,7 @@ final class Replicas {
                 slots.computeIfAbsent(group.id().toString(), name -> new ReplicaSlot(group.id()));
             }
         }
+        imports.check(latest);
         waiting.clear();
         waiting.addAll(slots.values());
         proceed();
@@ -165,9 +168,10 @@ final class Replicas {
             slot.restartedAt = group.restartedAt();
             slot.retryAt = 0;
             slot.closedWith = null;
+            slot.forgetRefusal();
         }
         ReplicaSlot.Goal goal = isClosing ? ReplicaSlot.Goal.STOP : slot.goal(catalog, isCurrent, parts.self());
-        goal = isRemoved && goal == ReplicaSlot.Goal.RUN ? ReplicaSlot.Goal.STOP : goal;
+        goal = (isRemoved || !slot.refusal.isEmpty()) && goal == ReplicaSlot.Goal.RUN ? ReplicaSlot.Goal.STOP : goal;
         HostedReplica replica = slot.replica;
         boolean isDue = loop.tick() >= slot.retryAt;
         if (replica != null) {
@@ -178,7 +182,9 @@ final class Replicas {
             slot.hasTriedDeletion = true;
             work(slot, delete(slot));
         } else if (goal == ReplicaSlot.Goal.RUN && group != null && isDue && (isCurrent || group.isServing())) {
-            work(slot, start(slot, group));
+            if (!imports.mustWait(group)) {
+                work(slot, start(slot, group));
+            }
         } else if (group != null && slot.closedWith != null && ReplicaSlot.hasOtherLog(slot.closedWith, group)) {
             fail(
                     slot,
@@ -234,6 +240,7 @@ final class Replicas {
     private Mono<?> start(ReplicaSlot slot, CatalogGroup group) {
         slot.closedWith = null;
         slot.hasStopped = false;
+        slot.loadedAt = Long.MAX_VALUE;
         HostedReplica replica = new HostedReplica(
                 group,
                 SerialScheduler.loop(parts.turns(), parts.loops(), parts.time()),
@@ -247,11 +254,11 @@ final class Replicas {
             replica.arrivesWith(heaps.sizeOf(slot.id.number()), heaps.isNeeded(group));
         }
         boolean bootstraps = group.isBootstrapping() && group.target().contains(parts.self());
-        boolean imports =
+        boolean isSource =
                 group.clusterId().isEmpty() && group.spec().importHost().equals(Optional.of(parts.self()));
         RaftSettings settings =
                 parts.settingsOf(slot.id.name(), bootstraps ? group.target() : Collections.emptySortedSet());
-        return (imports ? parts.onIo(() -> parts.storage().importGroup(slot.id)) : Mono.empty())
+        return (isSource ? parts.onIo(() -> parts.storage().importGroup(slot.id)) : Mono.empty())
                 .then(parts.starter().apply(replica, settings))
                 .doOnError(failure -> replica.heap().close())
                 .publishOn(loop.scheduler())
@@ -259,7 +266,9 @@ final class Replicas {
                     replica.started(node);
                     slot.replica = replica;
                     slot.hasDirectory = true;
-                    slot.problem = "";
+                    // It may have been refused with another shard during its start.
+                    slot.problem = slot.refusal;
+                    imports.started(replica);
                     running.add(replica);
                     routes.put(slot.id.toString(), replica);
                     loop.watch(node.terminated()
@@ -298,6 +307,7 @@ final class Replicas {
     }
 
     HostReport report(boolean isSettled, StorageHealth catalogDisk) {
+        imports.hostIsSettled(isSettled);
         boolean canWrite = catalogDisk.isWritable()
                 && running.all().stream()
                         .allMatch(replica -> replica.idle().isIdle()
@@ -364,6 +374,8 @@ final class Replicas {
         for (ReplicaSlot slot : slots.values()) {
             if (slot.replica != null) {
                 slot.replica.tellProblems((code, text) -> found.add(parts.problem(code, slot.id.name(), text)));
+            } else if (!slot.refusal.isEmpty()) {
+                found.add(parts.problem(ProblemCode.IMPORT_REFUSED, slot.id.name(), slot.refusal));
             } else if (!slot.problem.isEmpty()) {
                 found.add(parts.problem(
                         slot.hasStopped ? ProblemCode.STOPPED : ProblemCode.START_FAILED,

@@ -10,6 +10,11 @@ record ScaledBudget(HeapBudget budget, long scale) implements HeapBudget {
     }
 
     @Override
+    public void restored(long stateBytes) {
+        budget.restored(stateBytes * scale);
+    }
+
+    @Override
     public long room() {
         return budget.room() / scale;
     }

@@ -49,6 +49,11 @@ public record CatalogGroup(
         return clusterId.isPresent() && !isDeleted();
     }
 
+    /** Whether it takes its first state from a host, and does not serve yet. */
+    public boolean isImporting() {
+        return clusterId.isEmpty() && spec.importHost().isPresent();
+    }
+
     /** Whether the hosts of its target bootstrap it as initial members. */
     public boolean isBootstrapping() {
         return clusterId.isEmpty() && spec.importHost().isEmpty() && !target().isEmpty();

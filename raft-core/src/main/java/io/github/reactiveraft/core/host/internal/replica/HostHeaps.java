@@ -2,6 +2,7 @@ package io.github.reactiveraft.core.host.internal.replica;
 
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.Role;
+import io.github.reactiveraft.api.host.GroupSpec;
 import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.core.host.internal.catalog.CatalogGroup;
 import io.github.reactiveraft.core.host.internal.plan.ClusterView;
@@ -12,10 +13,12 @@ import io.github.reactiveraft.core.runtime.internal.group.ProcessHeap.Grant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Keeps the leaders on a host within the memory budgets of all hosts that have their replicas. Each replica counts with
@@ -34,6 +37,9 @@ public final class HostHeaps {
     private ClusterView view = ClusterView.EMPTY;
     private long measuredBytes;
     private boolean hasNews;
+
+    /** A host has less room than a group needs there. */
+    public record Shortage(NodeId host, long neededBytes, long freeBytes) {}
 
     public HostHeaps(NodeId self, ProcessHeap heap) {
         this.self = self;
@@ -109,15 +115,19 @@ public final class HostHeaps {
         }
         SortedMap<NodeId, Grant> grants = new TreeMap<>();
         reports.forEach((host, report) -> {
-            long usedBytes = report.otherBytes();
             SortedSet<NodeId> spenders = new TreeSet<>(List.of(self));
-            for (Map.Entry<Long, HeapReport.State> state : report.states().entrySet()) {
-                usedBytes += state.getValue().isOnDisk() ? 0 : sizeOf(state.getKey());
-                spenders.add(leaders.getOrDefault(state.getKey(), self));
-            }
-            grants.put(host, Grant.of(report.budgetBytes(), usedBytes).sharedBy(spenders.size()));
+            report.states().keySet().forEach(group -> spenders.add(leaders.getOrDefault(group, self)));
+            grants.put(host, free(report).sharedBy(spenders.size()));
         });
         return grants;
+    }
+
+    private Grant free(HeapReport report) {
+        long usedBytes = report.otherBytes();
+        for (Map.Entry<Long, HeapReport.State> state : report.states().entrySet()) {
+            usedBytes += state.getValue().isOnDisk() ? 0 : sizeOf(state.getKey());
+        }
+        return Grant.of(report.budgetBytes(), usedBytes);
     }
 
     private Grant leastFor(long group, Membership members, SortedMap<NodeId, Grant> grants) {
@@ -131,6 +141,36 @@ public final class HostHeaps {
             }
         }
         return least;
+    }
+
+    /**
+     * Another host whose groups would be left without room by its part of a copy. Any host that the planner may choose
+     * counts, because the planner does not go by memory.
+     *
+     * @param bytes the size of all shards
+     */
+    public Optional<Shortage> shortageForCopy(GroupSpec spec, long bytes) {
+        List<NodeId> voters = view.reports().keySet().stream()
+                .filter(host -> spec.hosts().isEmpty()
+                        ? view.catalog().host(host).mayVote(spec)
+                        : spec.hosts().contains(host))
+                .toList();
+        double shardsOfVoter = Math.ceil((double) spec.shards() * spec.replicas() / Math.max(1, voters.size()));
+        long voterBytes = (long) (bytes * Math.min(1, shardsOfVoter / spec.shards()));
+        return Stream.concat(
+                        voters.stream().flatMap(host -> shortage(host, voterBytes).stream()),
+                        spec.learners().stream().flatMap(host -> shortage(host, bytes).stream()))
+                .findFirst();
+    }
+
+    /** Nothing is known against a host that has told no states on its heap. */
+    private Optional<Shortage> shortage(NodeId host, long bytes) {
+        HeapReport report = reports.getOrDefault(host, HeapReport.NONE);
+        long freeBytes = free(report).roomForImport(true);
+        boolean hasStates = report.states().values().stream().anyMatch(state -> !state.isOnDisk());
+        return !host.equals(self) && hasStates && bytes > freeBytes
+                ? Optional.of(new Shortage(host, bytes, freeBytes))
+                : Optional.empty();
     }
 
     /** 0 if no host that is up has told it. */

@@ -27,12 +27,14 @@ import io.github.reactiveraft.core.runtime.internal.group.HeapAccount;
 import io.github.reactiveraft.core.runtime.internal.group.OneWayPeers;
 import io.github.reactiveraft.core.runtime.internal.group.ProcessHeap;
 import io.github.reactiveraft.core.runtime.internal.node.GroupControl;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
 
@@ -56,6 +58,7 @@ public final class HostedReplica implements LocalReplica, GroupHost {
     private final Shared shared;
     private final HostLevels levels;
     private final HeapAccount heap;
+    private final ImportLoad imported;
     private final AtomicInteger backgroundTicks = new AtomicInteger();
 
     private volatile boolean isApplying;
@@ -89,6 +92,7 @@ public final class HostedReplica implements LocalReplica, GroupHost {
         this.shared = shared;
         this.levels = levels;
         this.heap = budgets.newAccount();
+        this.imported = new ImportLoad(heap, entry.isImporting());
         this.pause = new ReplicaPause(loop, observer);
         this.idle = new IdleTracker(group.number(), loop, pause, timing);
         this.transport = new GroupTransport(host, group, loop);
@@ -173,6 +177,20 @@ public final class HostedReplica implements LocalReplica, GroupHost {
         return heap;
     }
 
+    public ImportLoad imported() {
+        return imported;
+    }
+
+    @Override
+    public Flux<ByteBuffer> admitState(Flux<ByteBuffer> chunks, long byteCount) {
+        return imported.admit(chunks, byteCount);
+    }
+
+    @Override
+    public void onForcedRecovery() {
+        imported.accept();
+    }
+
     public HostReport.Replica report() {
         RaftStatus status = node().status();
         String problem = "";
@@ -196,7 +214,8 @@ public final class HostedReplica implements LocalReplica, GroupHost {
                 problem.isEmpty() && (idle.isIdle() || control().diagnosis().isReady());
         HostReport.State unready =
                 isReady || view().binding().isBound() ? HostReport.State.RUNNING : HostReport.State.EMPTY;
-        boolean leads = status.role() == Role.LEADER;
+        // The planner places a group when it hears of its leader.
+        boolean leads = status.role() == Role.LEADER && !imported.isPending();
         // The replica stays ready, as a single node does, because its other handlers still run.
         if (problem.isEmpty() && execution != null) {
             problem = execution.restartReason().orElse("");

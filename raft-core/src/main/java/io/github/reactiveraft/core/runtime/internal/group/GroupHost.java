@@ -2,9 +2,11 @@ package io.github.reactiveraft.core.runtime.internal.group;
 
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.spi.NodeTime;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /**
@@ -81,6 +83,14 @@ public interface GroupHost {
     default <T> Mono<T> admitFetch(Mono<T> fetch) {
         return fetch;
     }
+
+    /** The chunks of a snapshot of this size that is being restored. A host may hold them back for lack of memory. */
+    default Flux<ByteBuffer> admitState(Flux<ByteBuffer> chunks, long byteCount) {
+        return chunks;
+    }
+
+    /** The replica is being recovered by force. It may be the last one, so a host must not refuse its state. */
+    default void onForcedRecovery() {}
 
     /** The highest feature level that all hosts allow, also those without a replica of this group. */
     default int allowedLevel() {

@@ -122,6 +122,16 @@ public final class ProcessHeap {
             return replicaBytes <= room + (isNeeded ? 2 * reserve : 0);
         }
 
+        /**
+         * How many more bytes a state from a backup may take. A group that takes the place of a lost one gets as much
+         * as a {@link #fits needed} replica, because its hosts may have been full when it was saved.
+         *
+         * @param sparesOthers whether the budget must not be {@link #isFull full} afterwards
+         */
+        public long roomForImport(boolean sparesOthers) {
+            return sparesOthers ? room - reserve / 3 : room + 2 * reserve;
+        }
+
         /** Whether writes are refused, or are about to be. */
         public boolean isFull() {
             return room < reserve / 3;

@@ -90,6 +90,7 @@ public final class ForcedRecovery {
         if (!isDue(group.self(), found)) {
             return Mono.just(found);
         }
+        group.host().onForcedRecovery();
         boolean usesDigests = SnapshotDigests.areUsed(group, storage);
         return storage.onIo(() -> storage.log()
                         .clusterIdentity()

@@ -110,7 +110,7 @@ public final class SnapshotCatalog {
     }
 
     private Mono<Void> restore(SnapshotReader reader, Replica<?, ?> replica) {
-        Flux<ByteBuffer> chunks = chunks(reader).map(Bytes::buffer);
+        Flux<ByteBuffer> chunks = group.host().admitState(chunks(reader).map(Bytes::buffer), reader.byteCount());
         FileSnapshotReader files = reader instanceof FileSnapshotReader own ? own : null;
         FileStore store = group.files().store().orElse(null);
         if (store == null) {
