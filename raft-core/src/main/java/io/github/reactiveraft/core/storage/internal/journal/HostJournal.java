@@ -148,6 +148,15 @@ public final class HostJournal {
         });
     }
 
+    public JournalErasure erasure() {
+        return new JournalErasure(this, storage);
+    }
+
+    /** Ends the use of the present file. Blocks. */
+    void retire() {
+        writers.forEach(JournalWriter::retire);
+    }
+
     /** Whether a {@link #cleanup} may find something to delete. */
     public boolean hasOldFiles() {
         return old.mayExist() || writers.stream().anyMatch(JournalWriter::isRetired);
@@ -180,7 +189,7 @@ public final class HostJournal {
     public Mono<Void> close() {
         return Mono.create(sink -> thread.execute(() -> {
             try {
-                writers.forEach(JournalWriter::retire);
+                retire();
                 cleanup(() -> false).run();
             } finally {
                 old.close();

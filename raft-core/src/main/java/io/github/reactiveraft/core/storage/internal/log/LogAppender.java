@@ -85,6 +85,27 @@ public final class LogAppender {
         spares.grow(2 * (position - segment.dataStart()));
     }
 
+    /**
+     * Fills a little more of a segment that has never been used, and returns whether it is complete. Then
+     * {@link #switchToFresh} must follow at once.
+     *
+     * @throws DiskFullException if there is no room for it; then the log has not changed
+     */
+    public boolean prepareFresh() throws IOException {
+        return spares.prepareUnused(freshBytes());
+    }
+
+    private long freshBytes() {
+        return sizes.fileFor(FrameSizes.needed(0), 0);
+    }
+
+    /** Continues in that segment, durably. The earlier ones are never reused, because their frames would stay. */
+    public SegmentHeader switchToFresh() throws IOException {
+        rollTo(freshBytes());
+        spares.reuseFrom(segment.header().number());
+        return segment.header();
+    }
+
     /** Keeps an obsolete segment for reuse, or deletes it. */
     public void retire(Segment gone) {
         spares.retire(gone);
@@ -201,7 +222,7 @@ public final class LogAppender {
     private void reserve(int payloadBytes) throws IOException {
         long needed = FrameSizes.needed(payloadBytes);
         if (segment.size() - position < needed) {
-            roll(needed);
+            rollTo(sizes.fileFor(needed, segment.size()));
         } else if (isJournaled && segment.size() - position < needed + Frame.OVERHEAD) {
             // No SYNCED frame fits behind this one, so only a new group can show that the earlier ones are not torn.
             sync();
@@ -240,10 +261,9 @@ public final class LogAppender {
      * treats anything invalid before another segment as damage. The new name is durable before anybody waits for a
      * write to the file.
      */
-    private void roll(long needed) throws IOException {
+    private void rollTo(long size) throws IOException {
         syncAll();
         SegmentHeader before = segment.header();
-        long size = sizes.fileFor(needed, segment.size());
         switchTo(new SegmentHeader(
                 before.number() + 1, index.lastIndex() + 1, index.lastTerm(), size, false, before.owner()));
     }

@@ -42,6 +42,7 @@ final class SpareSegments implements Closeable {
     private @Nullable Growing growing;
 
     private long createdCount;
+    private long firstReusable;
 
     SpareSegments(Disk disk, BackgroundWork background, int segmentBytes) {
         this.disk = disk;
@@ -70,9 +71,10 @@ final class SpareSegments implements Closeable {
      * changes: otherwise a power cut could bring back the name with new content.
      */
     void retire(Segment gone) {
+        boolean isErased = gone.header().number() < firstReusable;
         background.run(() -> {
             boolean isDamaged = gone.damage() != null || gone.file().hasBadSectors();
-            if (gone.size() != segmentBytes || isDamaged || retired.size() == MAX_RETIRED) {
+            if (gone.size() != segmentBytes || isDamaged || isErased || retired.size() == MAX_RETIRED) {
                 disk.delete(gone.name());
                 return;
             }
@@ -156,6 +158,37 @@ final class SpareSegments implements Closeable {
             discard();
             throw e;
         }
+    }
+
+    /**
+     * Like {@link #prepare} for one file that has only zeros, but fills one chunk at most, so that writes get their
+     * turn. Deletes the files that are kept for reuse.
+     *
+     * @return whether the file is ready
+     */
+    boolean prepareUnused(long size) throws IOException {
+        background.await();
+        if (!ready.isEmpty()) {
+            discard();
+        }
+        discardRetired();
+        Growing begun = growing();
+        if (size - begun.filled <= MAX_CHUNK_BYTES) {
+            prepare(List.of(size));
+            return true;
+        }
+        try {
+            fill(begun, begun.filled + MAX_CHUNK_BYTES);
+        } catch (DiskFullException e) {
+            discard();
+            throw e;
+        }
+        return false;
+    }
+
+    /** Segments with a lower number are deleted when they become obsolete. */
+    void reuseFrom(long number) {
+        firstReusable = number;
     }
 
     private Spare spare(long size) throws IOException {

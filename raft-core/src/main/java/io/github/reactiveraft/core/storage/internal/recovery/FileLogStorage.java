@@ -1,5 +1,6 @@
 package io.github.reactiveraft.core.storage.internal.recovery;
 
+import io.github.reactiveraft.core.internal.files.ErasableLog;
 import io.github.reactiveraft.api.ClusterIdentity;
 import io.github.reactiveraft.api.model.EntryBatch;
 import io.github.reactiveraft.api.model.EntryId;
@@ -55,7 +56,7 @@ import reactor.core.publisher.Sinks;
  * unknown, and a later successful sync would prove nothing. Only a full disk is harmless, because space is allocated
  * before anything else is changed.
  */
-public final class FileLogStorage implements LogStorage, WatchedDirectory, JournaledLog {
+public final class FileLogStorage implements LogStorage, WatchedDirectory, JournaledLog, ErasableLog {
 
     public static final String LOCK = "lock";
 
@@ -290,6 +291,12 @@ public final class FileLogStorage implements LogStorage, WatchedDirectory, Journ
             throw failedWrite(e);
         }
         failed = false;
+    }
+
+    @Override
+    public Optional<Steps> erasure() {
+        return Optional.of(new DirectoryErasure(
+                disk, this::requireOpen, this::change, access == null ? null : access.journal().erasure()));
     }
 
     @Override

@@ -87,6 +87,10 @@ final class OpenLog {
         return identityFile;
     }
 
+    LogAppender appender() {
+        return appender;
+    }
+
     SnapshotFiles snapshots() {
         return snapshots;
     }

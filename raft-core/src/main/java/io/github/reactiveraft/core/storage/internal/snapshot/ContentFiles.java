@@ -31,6 +31,9 @@ final class ContentFiles {
     /** While this file is there, a start reads all content. */
     static final String CHECK_MARKER = "check-content";
 
+    /** Begins the name of content that waits for its deletion. */
+    static final String DELETED = "deleted-";
+
     private static final Logger LOG = LoggerFactory.getLogger(ContentFiles.class);
     private static final Pattern NAME = Pattern.compile("content-([0-9a-f]{64})\\.(data|part)");
 
@@ -160,7 +163,7 @@ final class ContentFiles {
             disk.forceDirectory("");
         }
         for (String name : unused) {
-            String deleted = "deleted-" + ++deletedCount + AtomicFile.TEMPORARY;
+            String deleted = DELETED + ++deletedCount + AtomicFile.TEMPORARY;
             disk.rename(name, deleted);
             deleteLater.accept(deleted);
         }

@@ -282,6 +282,26 @@ public final class SnapshotFiles implements FileSnapshotStorage {
         }
     }
 
+    /** Gives up a transfer that the newest snapshot has overtaken, and tries again to delete what is not needed. */
+    public void discardObsolete() {
+        if (received != null && received.file().meta().index() <= newestIndex()) {
+            received.file().discard();
+            received = null;
+        }
+        retire();
+        deleteUnusedContent();
+    }
+
+    /** Those of these files that belong to a snapshot before this index, or are content that no snapshot lists. */
+    public List<String> filesBefore(long index, List<String> names) {
+        Set<String> unused = new TreeSet<>(ContentFiles.unused(usedContent(), names));
+        return names.stream()
+                .filter(name -> SnapshotName.isBefore(name, index)
+                        || name.startsWith(ContentFiles.DELETED)
+                        || unused.contains(name))
+                .toList();
+    }
+
     private void retire(SnapshotFile snapshot) {
         if (snapshot.manifest() == null) {
             deleteLater(snapshot.name());
@@ -299,16 +319,20 @@ public final class SnapshotFiles implements FileSnapshotStorage {
         if (isClosed) {
             return;
         }
+        try {
+            contents.retain(usedContent(), this::deleteLater);
+        } catch (IOException e) {
+            LOG.warn("Unused files in {} could not be deleted; the next snapshot deletes them", disk.locate(""), e);
+        }
+    }
+
+    private Set<String> usedContent() {
         Set<String> used = new TreeSet<>();
         adopted.values().forEach(snapshot -> use(snapshot.manifest(), used));
         readers.forEach(reader -> use(reader.snapshot().manifest(), used));
         use(own == null ? null : own.file().manifest(), used);
         use(receivedFiles == null ? null : receivedFiles.manifest(), used);
-        try {
-            contents.retain(used, this::deleteLater);
-        } catch (IOException e) {
-            LOG.warn("Unused files in {} could not be deleted; the next snapshot deletes them", disk.locate(""), e);
-        }
+        return used;
     }
 
     private static void use(@Nullable FileManifest manifest, Set<String> hashes) {

@@ -55,6 +55,15 @@ public final class SnapshotName {
         }
     }
 
+    /** Whether a file is an adopted, staged or damaged snapshot that ends before this index. */
+    static boolean isBefore(String name, long index) {
+        int dot = name.indexOf('.');
+        return dot >= 0
+                && id(name.substring(0, dot) + END)
+                        .filter(id -> id.index() < index)
+                        .isPresent();
+    }
+
     private static String stem(EntryId id) {
         return String.format(Locale.ROOT, "snapshot-%019d-%019d", id.term(), id.index());
     }
