@@ -144,6 +144,24 @@ public interface RaftAdmin {
         return Flux.error(unsupported("take local backups"));
     }
 
+    /**
+     * Rids the files of one member of all data that was removed or overwritten before the subscription. The member
+     * continues its log in a new file, lets a {@link FileStateMachine#eraseRemoved store} drop such data, takes two
+     * snapshots, and deletes all older files. It serves meanwhile. This can take as long as rewriting the whole state,
+     * and has no timeout. It goes on if the subscriber cancels, and may be repeated at any time.
+     *
+     * <p>Call it for each member, and for the leader first, because the leader may send its files to the others. The
+     * admin of a node accepts only that node's own name. Backups and the memory of processes stay as they are, and
+     * deleted blocks stay on the device until the file system reuses them.
+     *
+     * @return the result, once the deletions are on disk; it names what could not be deleted. Or
+     *     {@link RaftException.Unavailable} if the member or its leader cannot be reached; or
+     *     {@link RaftException.Rejected} if its disk has no room, or its storage or its release cannot erase
+     */
+    default Mono<Erasure> erase(NodeId member) {
+        return Mono.error(unsupported("erase removed data"));
+    }
+
     private static UnsupportedOperationException unsupported(String what) {
         return new UnsupportedOperationException("This implementation cannot " + what);
     }

@@ -1,5 +1,6 @@
 package io.github.reactiveraft.test;
 
+import io.github.reactiveraft.api.Erasure;
 import io.github.reactiveraft.api.Change;
 import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.CommandVersions;
@@ -165,6 +166,11 @@ final class TimeDrivingClient<C, Q, R> implements RaftClient<C, Q, R> {
         @Override
         public Flux<ByteBuffer> unsafeLocalBackup(NodeId member) {
             return driven(admin.unsafeLocalBackup(member));
+        }
+
+        @Override
+        public Mono<Erasure> erase(NodeId member) {
+            return driven(admin.erase(member));
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.github.reactiveraft.api.session;
 
+import io.github.reactiveraft.api.Erasure;
 import io.github.reactiveraft.api.CommandVersions;
 import io.github.reactiveraft.api.Diagnosis;
 import io.github.reactiveraft.api.MemberStatus;
@@ -108,6 +109,11 @@ final class GatewayAdmin implements RaftAdmin, MemberReport.Source {
     @Override
     public Flux<ByteBuffer> unsafeLocalBackup(NodeId member) {
         return oneFile(Flux.defer(() -> attachment.get().gateway().unsafeLocalBackup(member)));
+    }
+
+    @Override
+    public Mono<Erasure> erase(NodeId member) {
+        return UserCodeGuard.around(asked(cluster -> cluster.erase(member)));
     }
 
     /** Asks again only until the first chunk has come: another attempt would send another file. */

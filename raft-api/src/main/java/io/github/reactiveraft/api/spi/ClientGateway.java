@@ -1,5 +1,6 @@
 package io.github.reactiveraft.api.spi;
 
+import io.github.reactiveraft.api.Erasure;
 import io.github.reactiveraft.api.Change;
 import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.ClusterIdentity;
@@ -191,6 +192,11 @@ public interface ClientGateway {
     /** Streams a backup of what the given member has applied, like {@link #backup} but without asking a leader. */
     default Flux<Bytes> unsafeLocalBackup(NodeId member) {
         return Flux.error(ClientGateway::withoutOperators);
+    }
+
+    /** Erases removed data from the files of this member, which must have the given name. */
+    default Mono<Erasure> erase(NodeId member) {
+        return Mono.error(ClientGateway::withoutOperators);
     }
 
     private static RaftException withoutOperators() {

@@ -1,5 +1,8 @@
 package io.github.reactiveraft.core.replicated;
 
+import java.util.LongSummaryStatistics;
+import java.time.Instant;
+import io.github.reactiveraft.api.Erasure;
 import io.github.reactiveraft.api.BlockingStateMachine;
 import io.github.reactiveraft.api.ClusterIdentity;
 import io.github.reactiveraft.api.Codec;
@@ -361,6 +364,18 @@ public final class Replica<C, R> {
     /** The size of the results that the sessions keep. */
     public long replyBytes() {
         return sessions.replyBytes();
+    }
+
+    /** Returns a copy that says how many sessions keep results, and when the last of them times out. */
+    public Erasure addStoredResults(Erasure erasure) {
+        LongSummaryStatistics heard = sessions.oldestFirst().stream()
+                .filter(session -> session.replies().byteCount() > 0)
+                .mapToLong(Session::lastHeard)
+                .summaryStatistics();
+        return heard.getCount() == 0
+                ? erasure
+                : erasure.withStoredResults(
+                        (int) heard.getCount(), Instant.ofEpochMilli(heard.getMax() + sessions.timeout()));
     }
 
     /** See {@link StateMachine#figures}. */

@@ -1,5 +1,6 @@
 package io.github.reactiveraft.test.sim;
 
+import io.github.reactiveraft.core.internal.files.ErasableLog;
 import io.github.reactiveraft.api.model.EntryBatch;
 import io.github.reactiveraft.api.model.Recovered;
 import io.github.reactiveraft.api.model.StrandedRun;
@@ -12,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Does what another storage does; subclasses do some of it otherwise. */
-abstract class ForwardingStorage implements LogStorage {
+abstract class ForwardingStorage implements LogStorage, ErasableLog {
 
     private final LogStorage storage;
 
@@ -68,6 +69,11 @@ abstract class ForwardingStorage implements LogStorage {
     @Override
     public Optional<ClusterIdentityStorage> clusterIdentity() {
         return storage.clusterIdentity();
+    }
+
+    @Override
+    public Optional<Steps> erasure() {
+        return storage instanceof ErasableLog log ? log.erasure() : Optional.empty();
     }
 
     @Override

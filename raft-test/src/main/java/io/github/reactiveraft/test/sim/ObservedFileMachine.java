@@ -1,5 +1,6 @@
 package io.github.reactiveraft.test.sim;
 
+import reactor.core.publisher.Mono;
 import io.github.reactiveraft.api.CheckpointCodec;
 import io.github.reactiveraft.api.FileStateMachine;
 import io.github.reactiveraft.api.QueryView;
@@ -69,6 +70,12 @@ final class ObservedFileMachine<C, Q, R> extends ObservedBlockingMachine<C, Q, R
     @Override
     public boolean takeWishForCheckpoint() {
         return store.takeWishForCheckpoint();
+    }
+
+    /** A packed checkpoint has only the present state. The threads of a real store would not obey the simulation. */
+    @Override
+    public Mono<Void> eraseRemoved() {
+        return packed == null ? store.eraseRemoved() : Mono.empty();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.github.reactiveraft.test.sim;
 
+import io.github.reactiveraft.api.Erasure;
 import io.github.reactiveraft.api.Change;
 import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.Codecs;
@@ -270,6 +271,11 @@ final class SimGateway implements ClientGateway, MemberReport.Source {
     @Override
     public Flux<Bytes> unsafeLocalBackup(NodeId member) {
         return finite("local backup", member, gateway -> gateway.unsafeLocalBackup(member));
+    }
+
+    @Override
+    public Mono<Erasure> erase(NodeId member) {
+        return finite("erase", member, gateway -> gateway.erase(member).flux()).single();
     }
 
     /** A stream that completes, from one member or from any. */

@@ -1,5 +1,6 @@
 package io.github.reactiveraft.test.backup;
 
+import io.github.reactiveraft.api.RaftAdmin;
 import static io.github.reactiveraft.core.backup.BackupProgress.NONE;
 import static io.github.reactiveraft.test.backup.Samples.await;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -136,6 +137,37 @@ class OperatorRequestsTest {
 
         isRejected(raft(left).admin().unsafeLocalBackup(left.id()).then(), "unsafe-recover");
         isRejected(raft(left).admin().unsafeLocalBackup(cluster.node(2).id()).then(), "ask that member itself");
+    }
+
+    @Test
+    void erasureNamesTheSnapshotThatABackupStillReads() {
+        NodeId member = cluster.followers().get(0).id();
+        RaftAdmin admin = raft(cluster.followers().get(0)).admin();
+        Disposable backup = admin.takeBackup().concatMap(chunk -> Mono.never(), 0).subscribe();
+        cluster.advance(Duration.ofSeconds(1));
+
+        assertThat(await(cluster.drive(admin.erase(member))).leftovers())
+                .singleElement()
+                .asString()
+                .contains(".snap is still read for a backup");
+
+        backup.dispose();
+        assertThat(await(cluster.client("operator").admin().erase(member)).isComplete())
+                .isTrue();
+        isRejected(admin.erase(cluster.leader().id()), "ask that member itself");
+    }
+
+    @Test
+    void fullDiskRefusesAnErasureAndStopsNothing() {
+        ClusterNode<Long, String, Long> full = cluster.followers().get(0);
+        cluster.fullDisk(full);
+
+        isRejected(raft(full).admin().erase(full.id()), "cannot erase");
+
+        assertThat(await(cluster.submit(1L))).isEqualTo(2);
+        cluster.freeDisk(full);
+        assertThat(await(cluster.drive(raft(full).admin().erase(full.id()))).isComplete())
+                .isTrue();
     }
 
     private static Backup saved(Flux<ByteBuffer> source, Path file) {

@@ -1,5 +1,6 @@
 package io.github.reactiveraft.core.host.internal;
 
+import io.github.reactiveraft.api.Erasure;
 import io.github.reactiveraft.api.Change;
 import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.LeaderChange;
@@ -122,5 +123,10 @@ record RedirectingGateway(NodeId self, CatalogGroup group, ClusterView view, Flu
     @Override
     public Flux<Bytes> unsafeLocalBackup(NodeId member) {
         return Flux.error(this::elsewhere);
+    }
+
+    @Override
+    public Mono<Erasure> erase(NodeId member) {
+        return Mono.error(this::elsewhere);
     }
 }

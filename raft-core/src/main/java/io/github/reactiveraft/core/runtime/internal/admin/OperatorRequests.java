@@ -1,5 +1,6 @@
 package io.github.reactiveraft.core.runtime.internal.admin;
 
+import io.github.reactiveraft.api.Erasure;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.model.Bytes;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** What operators order: a transfer of the leadership, a snapshot, a backup. From any thread; answers on the loop. */
+/** What operators order: transfers, snapshots, backups and erasures. From any thread; answers on the loop. */
 public final class OperatorRequests {
 
     /** Each backup under way may keep one more snapshot on the disk. */
@@ -31,6 +32,7 @@ public final class OperatorRequests {
     private final StatusPublisher publisher;
     private final Mono<Void> caughtUp;
     private final SnapshotRequests snapshots;
+    private final Erasures erasures;
     private final TransferRequests handovers;
     private final AtomicInteger backupCount = new AtomicInteger();
 
@@ -46,12 +48,14 @@ public final class OperatorRequests {
             PeerClients peers,
             Predicate<NodeId> isReady,
             Mono<Void> caughtUp,
-            SnapshotRequests snapshots) {
+            SnapshotRequests snapshots,
+            Erasures erasures) {
         this.group = group;
         this.storage = storage;
         this.publisher = publisher;
         this.caughtUp = caughtUp;
         this.snapshots = snapshots;
+        this.erasures = erasures;
         this.handovers = new TransferRequests(group, loop, publisher, peers, isReady);
     }
 
@@ -94,6 +98,15 @@ public final class OperatorRequests {
         }
         return limited(
                 snapshots.ofPresentState().flatMapMany(snapshot -> BackupStream.of(group, storage, snapshot, true)));
+    }
+
+    public Mono<Erasure> erase(NodeId member, Caller caller) {
+        if (!member.equals(group.self())) {
+            return Mono.error(() -> wrongMember(member));
+        }
+        return publisher
+                .untilEnded(caughtUp(caller).then(erasures.request()).flux())
+                .single();
     }
 
     private Flux<Bytes> limited(Flux<Bytes> backup) {

@@ -261,6 +261,11 @@ public final class ClientFrontend<C, Q, R> {
                         Runnable::run);
     }
 
+    /** Commits an entry that the state machine does not see. It opens a session, which any leader does for a member. */
+    public Mono<Long> emptyEntry() {
+        return Mono.defer(() -> retries.work(left -> Mono.defer(this::openOwnSession), () -> {}, NO_RELEASE));
+    }
+
     private Mono<Long> openOwnSession() {
         NodeId leader = leaders.leaderToAsk();
         return leader == null ? proposals.openSession(opening, NO_RELEASE) : forwarding.openSession(leader);

@@ -1,5 +1,6 @@
 package io.github.reactiveraft.core.runtime.internal.files;
 
+import java.util.concurrent.atomic.AtomicLong;
 import static reactor.core.publisher.Sinks.EmitFailureHandler.FAIL_FAST;
 
 import io.github.reactiveraft.api.CheckpointCodec;
@@ -39,6 +40,7 @@ public final class FileStore {
     private final FileThread state;
     private final Path live;
     private final AtomicBoolean isConverted = new AtomicBoolean();
+    private final AtomicLong openCount = new AtomicLong();
 
     // On the state thread only.
     private boolean isOpen;
@@ -59,7 +61,10 @@ public final class FileStore {
 
     /** Closes the store, and opens it on the files with which an empty directory is filled. */
     Mono<Void> replace(Mono<Void> fill) {
-        return state.run(live, this::closeMachine)
+        return state.run(live, () -> {
+                    openCount.incrementAndGet();
+                    closeMachine();
+                })
                 .then(directory.delete(live))
                 .then(directory.create(live))
                 .then(fill)
@@ -158,6 +163,20 @@ public final class FileStore {
             return Files.isSameFile(file, live.resolve(CheckpointFile.name(file)));
         } catch (NoSuchFileException none) {
             return false;
+        }
+    }
+
+    /** Grows whenever the files of the store are replaced; from any thread. */
+    public long openCount() {
+        return openCount.get();
+    }
+
+    /** See {@link FileStateMachine#eraseRemoved}; on the state thread, between two batches. */
+    public Mono<Void> eraseRemoved() {
+        try {
+            return UserCodeGuard.from(machine.eraseRemoved()).then();
+        } catch (Throwable thrown) {
+            return Mono.error(thrown);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.github.reactiveraft.core.runtime.internal.node;
 
+import io.github.reactiveraft.api.Erasure;
 import io.github.reactiveraft.api.CommandVersions;
 import io.github.reactiveraft.api.Diagnosis;
 import io.github.reactiveraft.api.MemberStatus;
@@ -112,5 +113,10 @@ final class NodeAdmin implements RaftAdmin {
     @Override
     public Flux<ByteBuffer> unsafeLocalBackup(NodeId member) {
         return UserCodeGuard.around(operators.localBackup(member).map(Bytes::buffer));
+    }
+
+    @Override
+    public Mono<Erasure> erase(NodeId member) {
+        return UserCodeGuard.around(operators.erase(member, Caller.LOCAL));
     }
 }

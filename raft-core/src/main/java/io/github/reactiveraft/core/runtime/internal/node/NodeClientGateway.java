@@ -1,5 +1,6 @@
 package io.github.reactiveraft.core.runtime.internal.node;
 
+import io.github.reactiveraft.api.Erasure;
 import static reactor.core.publisher.Sinks.EmitFailureHandler.FAIL_FAST;
 
 import io.github.reactiveraft.api.Change;
@@ -270,6 +271,11 @@ public final class NodeClientGateway<C, Q, R> implements ClientGateway, MemberRe
     @Override
     public Flux<Bytes> unsafeLocalBackup(NodeId member) {
         return UserCodeGuard.around(operators.localBackup(member));
+    }
+
+    @Override
+    public Mono<Erasure> erase(NodeId member) {
+        return UserCodeGuard.around(operators.erase(member, Caller.REMOTE));
     }
 
     /** Ends with the node, as its leaders do. */

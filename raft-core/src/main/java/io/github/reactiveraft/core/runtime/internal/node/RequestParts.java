@@ -111,7 +111,8 @@ final class RequestParts<C, Q, R> {
                 peers,
                 replication.roles.followers()::isReady,
                 state.frontend.reads().caughtUp(),
-                state.snapshotRequests);
+                state.snapshotRequests,
+                state.erasures);
     }
 
     private NodeClientGateway<C, Q, R> newClientGateway() {

@@ -1,5 +1,6 @@
 package io.github.reactiveraft.core.runtime.internal.node;
 
+import io.github.reactiveraft.core.runtime.internal.admin.Erasures;
 import io.github.reactiveraft.api.CommandVersions;
 import io.github.reactiveraft.api.NodeMetrics;
 import io.github.reactiveraft.api.StateMachine;
@@ -43,6 +44,7 @@ final class StateParts<C, Q, R> {
     final SnapshotTaker taker;
     final SnapshotRequests snapshotRequests;
     final LogCompaction compaction;
+    final Erasures erasures;
 
     private final ExecutionStage<R> executions;
     private final ReplicationParts replication;
@@ -71,6 +73,12 @@ final class StateParts<C, Q, R> {
         taker = newSnapshotTaker();
         snapshotRequests = new SnapshotRequests(group, loop, publisher, applier, taker, snapshots);
         compaction = new LogCompaction(snapshotRequests, replica);
+        erasures = new Erasures(
+                replication.storage,
+                snapshotRequests,
+                replica,
+                frontend.emptyEntry(),
+                frontend.reads().caughtUp());
         executions = new ExecutionStage<>(
                 group,
                 loop,
@@ -113,6 +121,7 @@ final class StateParts<C, Q, R> {
     void run(Runnable afterApply) {
         loop.follow(executions.batches(), proposed -> {});
         loop.follow(compaction.run(), adopted -> {});
+        loop.follow(erasures.run(), erased -> {});
         loop.follow(applier.applied(), slice -> applied(slice, afterApply));
         loop.follow(applier.silences(), never -> {});
         loop.follow(taker.taken(), loop::emit);

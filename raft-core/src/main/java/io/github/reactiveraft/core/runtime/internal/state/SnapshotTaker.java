@@ -50,6 +50,9 @@ public final class SnapshotTaker {
     private boolean isWanted;
     private Applier.Slice latest = Applier.Slice.RESTORED;
 
+    /** No snapshot keeps the log up to this index, not even for peers that catch up. */
+    private long erasedUpTo;
+
     private long failureCount;
     private String lastFailure = "";
 
@@ -105,6 +108,11 @@ public final class SnapshotTaker {
     /** Takes a snapshot after the next slice whatever the policy says, if none is under way. */
     void takeAfterNextSlice() {
         isWanted = !isTaking;
+    }
+
+    /** Lets the next snapshots drop the log up to this index, whatever the policy says. */
+    public void dropUpTo(long index) {
+        erasedUpTo = index;
     }
 
     /** How many snapshots were given up. */
@@ -245,7 +253,9 @@ public final class SnapshotTaker {
     }
 
     private long keepFrom(SnapshotMeta snapshot) {
-        long unwanted = replica.compactionIndex() <= snapshot.index() ? replica.compactionIndex() : 0;
+        long unwanted = Math.max(
+                replica.compactionIndex() <= snapshot.index() ? replica.compactionIndex() : 0,
+                Math.min(erasedUpTo, snapshot.index()));
         return Math.max(unwanted, Math.min(trailing.lastDropped(snapshot.index()), lowestOffer.getAsLong())) + 1;
     }
 

@@ -1,5 +1,6 @@
 package io.github.reactiveraft.transport.rsocket.internal.client;
 
+import io.github.reactiveraft.api.Erasure;
 import io.github.reactiveraft.api.Change;
 import io.github.reactiveraft.api.CommandVersions;
 import io.github.reactiveraft.api.Diagnosis;
@@ -200,6 +201,11 @@ public final class ClientCalls implements MemberReport.Source, ClientGateway {
     @Override
     public Flux<Bytes> unsafeLocalBackup(NodeId member) {
         return operator.backup(ClientRequest.Operation.LOCAL_BACKUP, member);
+    }
+
+    @Override
+    public Mono<Erasure> erase(NodeId member) {
+        return operator.erase(member);
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.github.reactiveraft.transport.rsocket.internal.client;
 
+import io.github.reactiveraft.transport.rsocket.internal.wire.ErasureCodec;
+import io.github.reactiveraft.api.Erasure;
 import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.CommandVersions;
 import io.github.reactiveraft.api.Members;
@@ -65,6 +67,13 @@ final class OperatorCalls {
                 locate(member, Operation.SNAPSHOT),
                 request(Operation.SNAPSHOT, member),
                 answer -> answer.buffer().getLong());
+    }
+
+    Mono<Erasure> erase(NodeId member) {
+        return ask(
+                locate(member, Operation.ERASE),
+                request(Operation.ERASE, member),
+                answer -> ErasureCodec.decode(Codec.utf8().decode(answer.buffer())));
     }
 
     Flux<Bytes> backup(Operation operation, @Nullable NodeId member) {

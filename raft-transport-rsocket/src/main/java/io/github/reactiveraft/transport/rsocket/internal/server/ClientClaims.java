@@ -23,7 +23,7 @@ final class ClientClaims {
             case SESSION -> Authorizer.Request.of(Access.WRITE);
             case CLUSTER, REPORT -> Authorizer.Request.of(Access.READ);
             case MEMBERS -> Authorizer.Request.of(isStream ? Access.ADMIN : Access.READ);
-            case PLAN, TRANSFER, SNAPSHOT, BACKUP, LOCAL_BACKUP -> Authorizer.Request.of(Access.ADMIN);
+            case PLAN, TRANSFER, SNAPSHOT, BACKUP, LOCAL_BACKUP, ERASE -> Authorizer.Request.of(Access.ADMIN);
             case BATCH, LEADERS, VERSIONS, IDENTITY -> null;
         };
     }

@@ -1,5 +1,6 @@
 package io.github.reactiveraft.transport.rsocket.internal.server;
 
+import io.github.reactiveraft.transport.rsocket.internal.wire.ErasureCodec;
 import io.github.reactiveraft.api.CommandVersions;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
@@ -140,7 +141,7 @@ final class ClientRequestHandler implements RSocket {
     /** For a question about the members, the node has to ask others. */
     private static int cost(ClientRequest request) {
         return switch (request.operation()) {
-            case BATCH, MEMBERS, PLAN, CLUSTER, TRANSFER, SNAPSHOT, BACKUP, LOCAL_BACKUP, VERSIONS, REPORT ->
+            case BATCH, MEMBERS, PLAN, CLUSTER, TRANSFER, SNAPSHOT, BACKUP, LOCAL_BACKUP, VERSIONS, REPORT, ERASE ->
                 Batch.MAX_COUNT;
             default -> 1;
         };
@@ -176,6 +177,11 @@ final class ClientRequestHandler implements RSocket {
             case TRANSFER ->
                 text(request, gateway.transferLeadership(request.member()).map(NodeId::value));
             case SNAPSHOT -> gateway.snapshot(request.member()).map(Reply::of);
+            case ERASE ->
+                text(
+                        request,
+                        gateway.erase(Objects.requireNonNullElse(request.member(), self))
+                                .map(ErasureCodec::encode));
             case WATCH, TOPIC, LEADERS, BACKUP, LOCAL_BACKUP ->
                 Mono.error(new RaftException.Rejected("This route answers with a stream, not with a response", null));
             case MEMBERS -> text(request, members(request));

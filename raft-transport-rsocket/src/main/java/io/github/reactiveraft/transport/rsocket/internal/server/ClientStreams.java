@@ -75,7 +75,7 @@ final class ClientStreams {
                         .concatMap(this::whenRoom, 1)
                         .doOnNext(chunk -> ClientClaims.require(permissions, claim))
                         .map(Reply::of);
-            case SESSION, SUBMIT, READ, BATCH, PLAN, CLUSTER, TRANSFER, SNAPSHOT, VERSIONS, REPORT ->
+            case SESSION, SUBMIT, READ, BATCH, PLAN, CLUSTER, TRANSFER, SNAPSHOT, VERSIONS, REPORT, ERASE ->
                 Flux.error(new RaftException.Rejected("This route answers with a response, not with a stream", null));
         };
     }

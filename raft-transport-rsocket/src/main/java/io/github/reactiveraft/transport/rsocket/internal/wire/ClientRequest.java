@@ -88,7 +88,8 @@ public record ClientRequest(
         TOPIC,
         IDENTITY,
         LOCAL_BACKUP,
-        REPORT;
+        REPORT,
+        ERASE;
 
         private final String route = name().toLowerCase(Locale.ROOT);
 
@@ -307,7 +308,7 @@ public record ClientRequest(
         }
         int limit = switch (operation) {
             case BATCH -> Math.max(maxBytes, Batch.MAX_BYTES);
-            case MEMBERS, PLAN, TRANSFER, SNAPSHOT, BACKUP, LOCAL_BACKUP -> MembersTextCodec.MAX_BYTES;
+            case MEMBERS, PLAN, TRANSFER, SNAPSHOT, BACKUP, LOCAL_BACKUP, ERASE -> MembersTextCodec.MAX_BYTES;
             case TOPIC -> MAX_TOPIC_BYTES;
             default -> maxBytes;
         };

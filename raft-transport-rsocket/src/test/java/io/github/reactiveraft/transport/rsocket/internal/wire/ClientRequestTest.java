@@ -74,7 +74,8 @@ public class ClientRequestTest {
                 .isInstanceOf(Rejected.class)
                 .hasMessageContaining(
                         "raft/v1/orders/main/[session, submit, read, batch, watch, leaders, members, plan, cluster,"
-                                + " transfer, snapshot, backup, versions, topic, identity, local_backup, report]");
+                                + " transfer, snapshot, backup, versions, topic, identity, local_backup, report,"
+                                + " erase]");
     }
 
     @Test

@@ -1,0 +1,200 @@
+package io.github.reactiveraft.core.runtime.internal.admin;
+
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+import static reactor.core.publisher.Sinks.EmitFailureHandler.FAIL_FAST;
+
+import io.github.reactiveraft.api.Erasure;
+import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.model.SnapshotMeta;
+import io.github.reactiveraft.core.internal.files.ErasableLog;
+import io.github.reactiveraft.core.replicated.Replica;
+import io.github.reactiveraft.core.runtime.StorageFailures;
+import io.github.reactiveraft.core.runtime.internal.files.FileStore;
+import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
+import io.github.reactiveraft.core.runtime.internal.group.GroupStorage;
+import io.github.reactiveraft.core.runtime.internal.loop.DrainLoop;
+import io.github.reactiveraft.core.runtime.internal.state.SnapshotRequests;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.core.publisher.Sinks;
+
+/**
+ * Erases removed data from this member's files, one erasure at a time. Callers that arrive during one share the next,
+ * because more may have been removed since it began. See {@code docs/internals/storage.md}.
+ */
+public final class Erasures {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Erasures.class);
+
+    /** In election timeouts: the longest wait for the leader, or for old files. A host needs 10 for a journal. */
+    private static final int WAIT_TIMEOUTS = 30;
+
+    private final GroupContext group;
+    private final GroupStorage storage;
+    private final SnapshotRequests snapshots;
+    private final Replica<?, ?> replica;
+    private final Mono<?> emptyEntry;
+    private final Mono<Void> caughtUp;
+    private final Duration longestWait;
+    private final DrainLoop drain = new DrainLoop();
+
+    /** What the callers of the next erasure wait for. On the loop only. */
+    private Sinks.@Nullable One<Erasure> next;
+
+    /**
+     * @param emptyEntry commits an entry that the state machine does not see
+     * @param caughtUp completes once this replica has everything that was acknowledged before the subscription
+     */
+    public Erasures(
+            GroupStorage storage,
+            SnapshotRequests snapshots,
+            Replica<?, ?> replica,
+            Mono<?> emptyEntry,
+            Mono<Void> caughtUp) {
+        this.group = snapshots.group();
+        this.storage = storage;
+        this.snapshots = snapshots;
+        this.replica = replica;
+        this.emptyEntry = emptyEntry;
+        this.caughtUp = caughtUp;
+        this.longestWait = group.timing().electionTimeoutMax().multipliedBy(WAIT_TIMEOUTS);
+    }
+
+    /** The result of an erasure that begins after the subscription; from any thread. Answers on the loop. */
+    Mono<Erasure> request() {
+        return Mono.defer(() -> {
+                    Sinks.One<Erasure> result = next == null ? Sinks.one() : next;
+                    next = result;
+                    drain.wake();
+                    return result.asMono();
+                })
+                .subscribeOn(group.loop());
+    }
+
+    /** Emits each result on the loop. Fails only if the log's storage has failed. */
+    public Flux<Erasure> run() {
+        return drain.rounds(this::round);
+    }
+
+    private Mono<Erasure> round() {
+        Sinks.One<Erasure> result = next;
+        if (result == null) {
+            return Mono.empty();
+        }
+        next = null;
+        return storage.onIo(() ->
+                        storage.log() instanceof ErasableLog log ? log.erasure() : Optional.<ErasableLog.Steps>empty())
+                .flatMap(steps -> steps.map(this::erase)
+                        .orElseGet(() -> Mono.error(
+                                rejected("its storage does not support that: re-add it with an empty one", null))))
+                .onErrorMap(StorageFailures::isPassing, full -> rejected(full.getMessage(), full))
+                .publishOn(group.loop())
+                .doOnNext(done -> {
+                    LOG.info("node={} has erased removed data: {}", group.logName(), done);
+                    result.emitValue(done, FAIL_FAST);
+                })
+                .doOnError(RaftException.class, failure -> result.emitError(failure, FAIL_FAST))
+                .onErrorComplete(RaftException.class);
+    }
+
+    private Mono<Erasure> erase(ErasableLog.Steps steps) {
+        return storage.onIo(steps::tryMoveOn)
+                .repeat()
+                .filter(Optional::isPresent)
+                .next()
+                .publishOn(group.loop())
+                .doOnNext(firstIndex -> snapshots.taker().dropUpTo(firstIndex.orElseThrow() - 1))
+                .flatMap(moved -> replaceFiles(steps, openCount()));
+    }
+
+    /** The second snapshot lets everything before the first go by the usual rules, and leaves the usual two. */
+    private Mono<Erasure> replaceFiles(ErasableLog.Steps steps, long openCount) {
+        return eraseStore(openCount)
+                .flatMap(ofStore -> newSnapshot()
+                        .zipWhen(first -> newSnapshot())
+                        .delayUntil(both -> requireSameStore(openCount))
+                        .flatMap(both -> sweep(steps, both.getT1().index())
+                                .map(left -> Erasure.of(
+                                        both.getT2().index(),
+                                        Stream.of(ofStore, left.passing(), left.lasting())
+                                                .flatMap(List::stream)
+                                                .toList()))))
+                .flatMap(done -> look(() -> replica.addStoredResults(done)));
+    }
+
+    private long openCount() {
+        return group.files().store().map(FileStore::openCount).orElse(0L);
+    }
+
+    /** Emits the leftovers, on the loop. */
+    private Mono<List<String>> eraseStore(long openCount) {
+        return Mono.justOrEmpty(group.files().store())
+                .flatMap(store -> look(store::eraseRemoved))
+                .flatMap(erased -> erased)
+                .thenReturn(List.<String>of())
+                .publishOn(group.loop())
+                .onErrorReturn(
+                        UnsupportedOperationException.class,
+                        List.of("The files of the state machine may have removed data: let it implement"
+                                + " FileStateMachine.eraseRemoved()"))
+                .doOnError(group.files()::inspect)
+                .onErrorMap(
+                        failure -> !(failure instanceof RaftException),
+                        failure -> openCount() == openCount ? rejected(failure.getMessage(), failure) : restored());
+    }
+
+    /** A state cannot be read while a snapshot replaces it. */
+    private <T> Mono<T> look(Supplier<T> reader) {
+        return Mono.defer(() -> group.threads().look(reader))
+                .onErrorMap(IllegalStateException.class, unreadable -> restored());
+    }
+
+    /**
+     * An idle cluster may have a snapshot of its last index already, so this needs a new entry. That entry also ends
+     * the sessions that have timed out, which drops their results.
+     */
+    private Mono<SnapshotMeta> newSnapshot() {
+        return withLeader(emptyEntry.then(caughtUp)).then(snapshots.ofPresentState());
+    }
+
+    /** The leader's files may have what this store has just dropped. Catching up waits for their restore. */
+    private Mono<Void> requireSameStore(long openCount) {
+        return withLeader(caughtUp)
+                .then(Mono.defer(() -> openCount() == openCount ? Mono.empty() : Mono.error(restored())));
+    }
+
+    private Mono<Void> withLeader(Mono<Void> work) {
+        return work.timeout(longestWait, group.loop())
+                .onErrorMap(
+                        failure -> failure instanceof RaftException || failure instanceof TimeoutException,
+                        failure -> new RaftException.Unavailable(
+                                group.self() + " has lost its leader, or is far behind it: erase again later"));
+    }
+
+    /** Answers on the loop. */
+    private Mono<ErasableLog.Leftovers> sweep(ErasableLog.Steps steps, long snapshotIndex) {
+        Duration pause = group.timing().heartbeat();
+        Mono<ErasableLog.Leftovers> once = storage.onIo(() -> steps.sweep(snapshotIndex));
+        return once.concatWith(Mono.delay(pause, group.loop()).then(once).repeat(longestWait.dividedBy(pause)))
+                .takeUntil(left -> left.passing().isEmpty())
+                .last()
+                .publishOn(group.loop());
+    }
+
+    private RaftException restored() {
+        return new RaftException.Unavailable(
+                group.self() + " has received a snapshot from the leader meanwhile: erase again");
+    }
+
+    private RaftException rejected(@Nullable String why, @Nullable Throwable cause) {
+        return new RaftException.Rejected(group.self() + " cannot erase: " + why, cause);
+    }
+}
