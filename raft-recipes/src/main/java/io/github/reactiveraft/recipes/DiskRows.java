@@ -49,6 +49,11 @@ final class DiskRows extends Table<Row> {
         tallies = tallies.committed();
     }
 
+    void forgetRemovedKeys() {
+        rows.forgetRemovedKeys();
+        tallies.forgetRemovedKeys();
+    }
+
     void save(KeyValueStore store) {
         tallies = tallies.replace(tallies.get(TOTAL), encode(TOTAL, new Tally(rows.size(), byteCount)));
         commit();

@@ -1,5 +1,6 @@
 package io.github.reactiveraft.recipes;
 
+import io.github.reactiveraft.tables.internal.store.DiskTable;
 import io.github.reactiveraft.api.QueryView;
 import io.github.reactiveraft.tables.internal.store.KeyValueStore;
 import io.github.reactiveraft.tables.internal.store.KeyValues;
@@ -34,6 +35,12 @@ record RecipesOnDisk(RecipeMachine machine) implements StoredState<RecipeMessage
     @Override
     public void save(KeyValueStore store) {
         save(machine.state(), store);
+    }
+
+    @Override
+    public void forgetRemovedKeys(KeyValueStore store) {
+        machine.state().tables().forEach(table -> ((DiskRows) table).forgetRemovedKeys());
+        DiskTable.removeSavedRanges(store);
     }
 
     private static void save(RecipeState state, KeyValueStore store) {

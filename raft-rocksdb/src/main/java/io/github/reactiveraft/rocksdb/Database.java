@@ -1,5 +1,7 @@
 package io.github.reactiveraft.rocksdb;
 
+import reactor.core.publisher.Mono;
+import java.util.List;
 import io.github.reactiveraft.api.spi.StorageException;
 import io.github.reactiveraft.tables.internal.store.KeyValueStore;
 import io.github.reactiveraft.tables.internal.store.RowCache;
@@ -30,9 +32,12 @@ final class Database extends DatabaseReader implements KeyValueStore {
 
     private final WriteOptions writes = new WriteOptions().setDisableWAL(true);
 
+    private final KeyEraser eraser;
+
     private Database(RocksDB db, Path directory, DatabaseOptions options, RowCache cache) {
         super(db, directory, cache, new RangeCompactor(), null);
         this.options = options;
+        this.eraser = new KeyEraser(db, directory, writes);
         options.onError(message ->
                 new Thread(() -> whileOpen(open -> stopIfBroken(open, message)), "raft-rocksdb-error").start());
     }
@@ -135,6 +140,11 @@ final class Database extends DatabaseReader implements KeyValueStore {
         }
     }
 
+    /** Begins to rid the files of what was removed or overwritten so far. */
+    Mono<Void> eraseRemoved() {
+        return eraser.begin(List.copyOf(frozen));
+    }
+
     void checkpoint(Path target) throws IOException {
         flush();
         // RocksDB makes the directory itself.
@@ -156,6 +166,7 @@ final class Database extends DatabaseReader implements KeyValueStore {
         RocksDB open = db();
         frozen.forEach(DatabaseReader::close);
         super.close();
+        eraser.close();
         compactor.close(open);
         options.share.use(null);
         open.close();

@@ -1,5 +1,9 @@
 package io.github.reactiveraft.rocksdb;
 
+import org.rocksdb.ColumnFamilyOptions;
+import org.rocksdb.DBOptions;
+import java.util.Objects;
+import java.util.Properties;
 import java.util.function.Consumer;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
@@ -26,7 +30,7 @@ final class DatabaseOptions implements AutoCloseable {
 
     private final BloomFilter filter = new BloomFilter(10);
 
-    private final Options options = new Options();
+    private final Options options = withNewManifestForEachEdit();
 
     private volatile Consumer<String> onError = message -> {};
 
@@ -67,14 +71,28 @@ final class DatabaseOptions implements AutoCloseable {
                 .setMemtablePrefixBloomSizeRatio(0.02)
                 .setAllowConcurrentMemtableWrite(false)
                 .setMaxOpenFiles(memory.openFiles())
-                // Each snapshot copies the manifest.
-                .setMaxManifestFileSize(1 << 20)
                 // A sync of a whole file would delay the syncs of the log.
                 .setBytesPerSync(1 << 20)
                 .setAllowFAllocate(false)
                 .setAvoidFlushDuringShutdown(true)
                 .setAvoidUnnecessaryBlockingIO(true)
                 .setStatsDumpPeriodSec(0);
+    }
+
+    /**
+     * A longer manifest would keep the first and last keys of former files, and an open database cannot be told to
+     * begin a new one. Each snapshot copies it, too. The second option has no setter.
+     */
+    private static Options withNewManifestForEachEdit() {
+        Properties named = new Properties();
+        named.setProperty("max_manifest_file_size", "1");
+        named.setProperty("max_manifest_space_amp_pct", "0");
+        try (DBOptions database = Objects.requireNonNull(
+                        DBOptions.getDBOptionsFromProps(named),
+                        "This version of RocksDB is too old: use the one that raft-rocksdb depends on");
+                ColumnFamilyOptions rows = new ColumnFamilyOptions()) {
+            return new Options(database, rows);
+        }
     }
 
     /**

@@ -88,6 +88,12 @@ final class RocksDbMachine<C, Q, R> extends ForwardingStateMachine<C, Q, R> impl
     }
 
     @Override
+    public Mono<Void> eraseRemoved() {
+        state.forgetRemovedKeys(database());
+        return database().eraseRemoved();
+    }
+
+    @Override
     public void verify(Path checkpoint, List<String> newFiles) throws IOException {
         CheckpointVerifier.verify(checkpoint, newFiles);
     }

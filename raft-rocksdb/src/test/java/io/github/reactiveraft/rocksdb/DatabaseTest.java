@@ -1,5 +1,8 @@
 package io.github.reactiveraft.rocksdb;
 
+import reactor.core.publisher.Mono;
+import java.util.Objects;
+import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -134,6 +137,50 @@ class DatabaseTest {
     private Database open() throws IOException {
         NativeLibrary.load();
         return Database.open(directory, new StoreMemory(32 << 20, false), false);
+    }
+
+    @Test
+    void erasingWaitsForEarlierReadersAndLeavesNoKeyInTheManifest() throws IOException {
+        String secret = "zQx7Zk2Vw9Jh4Tb6Ym1Rc";
+        byte[] lastKey = secret.getBytes(StandardCharsets.UTF_8);
+        Database database = filled();
+        database.put(lastKey, lastKey);
+        database.flush();
+        DatabaseReader earlier = database.freeze();
+        database.remove(lastKey);
+        assertThat(holders(secret)).anyMatch(name -> name.startsWith("MANIFEST"));
+
+        Mono<Void> erased = database.eraseRemoved();
+        assertThat(earlier.get(lastKey)).isEqualTo(lastKey);
+        earlier.close();
+        erased.block(Duration.ofMinutes(1));
+
+        assertThat(holders(secret)).isEmpty();
+        assertThat(keys(database, KeyRange.ALL, false)).hasSize(COUNT);
+        database.close();
+    }
+
+    @Test
+    void closingEndsAnErasure() throws IOException {
+        Database database = filled();
+        DatabaseReader earlier = database.freeze();
+        Mono<Void> erased = database.eraseRemoved();
+
+        database.close();
+
+        assertThat(earlier.isClosed()).isTrue();
+        assertThat(erased.materialize().blockOptional(Duration.ofMinutes(1))).isPresent();
+    }
+
+    private List<String> holders(String text) throws IOException {
+        List<String> names = new ArrayList<>();
+        for (String name : Objects.requireNonNull(directory.toFile().list())) {
+            if (Files.readString(directory.resolve(name), StandardCharsets.ISO_8859_1)
+                    .contains(text)) {
+                names.add(name);
+            }
+        }
+        return names;
     }
 
     private Database filled() throws IOException {

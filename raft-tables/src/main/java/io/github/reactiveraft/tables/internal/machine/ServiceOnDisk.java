@@ -70,6 +70,12 @@ record ServiceOnDisk(ServiceMachine machine, Definition definition, AtomicBoolea
         save(machine.capture(), store);
     }
 
+    @Override
+    public void forgetRemovedKeys(KeyValueStore store) {
+        machine.state().tables().values().forEach(table -> ((DiskTable) table).forgetRemovedKeys());
+        DiskTable.removeSavedRanges(store);
+    }
+
     private static void save(ServiceState state, KeyValueStore store) {
         HEADER.write(store, state.header().encode());
         state.tables().values().forEach(table -> ((DiskTable) table).save(store));

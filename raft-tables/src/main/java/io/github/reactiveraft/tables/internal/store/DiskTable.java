@@ -83,6 +83,21 @@ public final class DiskTable implements TableData {
         target.put(layout.emptyRangesKey(), store.empty().encode());
     }
 
+    /** Forgets the ranges that scans skip, because removed keys are their bounds. That only costs time. */
+    public void forgetRemovedKeys() {
+        store.forgetEmptyRanges();
+    }
+
+    /** Removes such ranges from a store. It reads the last key of each table, because a dropped one is never opened. */
+    public static void removeSavedRanges(KeyValueStore store) {
+        for (var last = store.scan(KeyRange.ALL, true); last.hasNext(); ) {
+            String key = new String(last.next().getKey(), StandardCharsets.UTF_8);
+            String name = key.substring(0, key.indexOf('\0'));
+            store.remove(new TableLayout(name).emptyRangesKey());
+            last = store.scan(KeyRange.ALL.before((name + '\0').getBytes(StandardCharsets.UTF_8)), true);
+        }
+    }
+
     /** Describes the indexes for which the rows have their keys. */
     public String indexes() {
         return summary.indexes();

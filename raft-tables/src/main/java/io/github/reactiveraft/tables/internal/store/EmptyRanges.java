@@ -81,6 +81,10 @@ record EmptyRanges(TreePMap<byte[], Gap> gaps) {
 
     /** The ranges after a scan has found no key from the start of one to the end of another. */
     EmptyRanges joined(byte[] from, byte[] before, long stamp) {
+        if (gaps.isEmpty()) {
+            // They were forgotten during the scan.
+            return this;
+        }
         byte[] start = Objects.requireNonNull(upTo(from)).from();
         byte[] end = Objects.requireNonNull(before(before)).before();
         Map<byte[], Gap> parts = gaps.subMap(start, end);

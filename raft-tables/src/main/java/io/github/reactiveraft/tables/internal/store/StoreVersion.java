@@ -71,6 +71,10 @@ final class StoreVersion implements KeyValues {
         return Objects.requireNonNull(empty.get());
     }
 
+    void forgetEmptyRanges() {
+        empty.set(EmptyRanges.NONE);
+    }
+
     boolean isChanged() {
         return !changes.isEmpty();
     }

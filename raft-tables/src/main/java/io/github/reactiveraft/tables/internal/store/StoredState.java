@@ -27,6 +27,9 @@ public interface StoredState<Q, R> {
     /** Writes to the store what is only on the heap, because a checkpoint follows. */
     void save(KeyValueStore store);
 
+    /** Forgets which keys were removed, and removes what {@link #save} has written about them. */
+    void forgetRemovedKeys(KeyValueStore store);
+
     /** True once after a table was rewritten, as for a new index; from any thread. */
     default boolean takeWishForCheckpoint() {
         return false;
