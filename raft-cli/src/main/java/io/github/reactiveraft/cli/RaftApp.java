@@ -1,6 +1,7 @@
 package io.github.reactiveraft.cli;
 
 import io.github.reactiveraft.cli.cluster.DiagnoseCommand;
+import io.github.reactiveraft.cli.cluster.EraseCommand;
 import io.github.reactiveraft.cli.cluster.MembersCommand;
 import io.github.reactiveraft.cli.cluster.SnapshotCommand;
 import io.github.reactiveraft.cli.cluster.StatusCommand;
@@ -67,6 +68,7 @@ import picocli.CommandLine.ScopeType;
             TransferCommand.class,
             VersionsCommand.class,
             SnapshotCommand.class,
+            EraseCommand.class,
             BackupCommand.class,
             VerifyBackupCommand.class,
             RestoreCommand.class,

@@ -39,6 +39,7 @@ class WholeClusterTest extends HostFixture {
         hosts | --wide | 0 | Groups: 4
         groups | --wide | 0 | bank.1of2
         snapshot | | 0 | other: The snapshot
+        erase | | 0 | bank.1of2: h1 has erased
         service | | 0 | Group bank.1of2
         failed | | 0 | Group bank.1of2
         groups backup | DIR/all | 0 | other
