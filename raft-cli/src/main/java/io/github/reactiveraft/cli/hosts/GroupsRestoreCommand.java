@@ -28,6 +28,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import reactor.core.publisher.Mono;
 
 @Command(
         name = "restore",
@@ -219,14 +220,16 @@ final class GroupsRestoreCommand extends HostClusterCommand {
             imports.unpack(groups.get(shard), wanted.backups().get(shard), progress("Restoring " + groups.get(shard)));
         }
         tell("Waiting until " + imports.host() + " has copied " + spec.name() + " to its replicas");
-        hosts.admin().createGroup(spec.withImportFrom(imports.host())).block();
+        GroupImport creation = new GroupImport(hosts, imports, source, Mono::block);
+        creation.create(spec);
+        creation.warning(spec).blockOptional().ifPresent(this::tell);
         done(spec.name(), spec.name() + " is restored");
     }
 
     /** For a group that exists, a creation only waits until it serves, and refuses another kind. */
     private void awaitEarlierRestore(Hosts hosts, ImportDirectory imports, Wanted wanted) throws IOException {
         String name = wanted.spec().name();
-        hosts.admin().createGroup(wanted.spec()).block();
+        new GroupImport(hosts, imports, source, Mono::block).resume(wanted.spec());
         // Somebody may have deleted it since the first check, and an empty group must not pass for the backup.
         requireNoOtherGroup(await(hosts.refreshed()), imports, wanted);
         print(

@@ -121,6 +121,12 @@ final class ImportDirectory implements Closeable {
         disk.forceDirectory("");
     }
 
+    /** Deletes what {@link #unpack} has left of a group that was refused. */
+    void discard(String group) throws IOException {
+        delete(group);
+        delete(group + RECEIPT);
+    }
+
     @Override
     public void close() throws IOException {
         lock.close();
