@@ -1,7 +1,7 @@
 package io.github.reactiveraft.recipes;
 
-import io.github.reactiveraft.tables.internal.store.DiskTable;
 import io.github.reactiveraft.api.QueryView;
+import io.github.reactiveraft.tables.internal.store.DiskTable;
 import io.github.reactiveraft.tables.internal.store.KeyValueStore;
 import io.github.reactiveraft.tables.internal.store.KeyValues;
 import io.github.reactiveraft.tables.internal.store.StoreHeader;

@@ -1,7 +1,5 @@
 package io.github.reactiveraft.rocksdb;
 
-import reactor.core.publisher.Mono;
-import java.util.List;
 import io.github.reactiveraft.api.spi.StorageException;
 import io.github.reactiveraft.tables.internal.store.KeyValueStore;
 import io.github.reactiveraft.tables.internal.store.RowCache;
@@ -9,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
@@ -19,6 +18,7 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteOptions;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import reactor.core.publisher.Mono;
 
 /** An open RocksDB. It has no write-ahead log, because the node's log is replayed after its last checkpoint. */
 final class Database extends DatabaseReader implements KeyValueStore {

@@ -1,13 +1,13 @@
 package io.github.reactiveraft.rocksdb;
 
-import org.rocksdb.ColumnFamilyOptions;
-import org.rocksdb.DBOptions;
 import java.util.Objects;
 import java.util.Properties;
 import java.util.function.Consumer;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
+import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.CompressionType;
+import org.rocksdb.DBOptions;
 import org.rocksdb.IndexType;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.Options;

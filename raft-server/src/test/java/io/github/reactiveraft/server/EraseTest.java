@@ -1,8 +1,5 @@
 package io.github.reactiveraft.server;
 
-import io.github.reactiveraft.recipes.RecipeMachine;
-import io.github.reactiveraft.api.SnapshotPolicy;
-import picocli.CommandLine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.reactiveraft.api.Erasure;
@@ -10,6 +7,7 @@ import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.api.RaftSettings;
 import io.github.reactiveraft.api.SessionPolicy;
+import io.github.reactiveraft.api.SnapshotPolicy;
 import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.api.host.RaftHost;
 import io.github.reactiveraft.cli.RaftApp;
@@ -18,6 +16,7 @@ import io.github.reactiveraft.core.RaftServer;
 import io.github.reactiveraft.core.storage.RaftStorage;
 import io.github.reactiveraft.core.storage.StorageSettings;
 import io.github.reactiveraft.processes.FreePorts;
+import io.github.reactiveraft.recipes.RecipeMachine;
 import io.github.reactiveraft.rocksdb.RocksDbStore;
 import io.github.reactiveraft.tables.Command;
 import io.github.reactiveraft.tables.Query;
@@ -48,6 +47,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
@@ -104,7 +104,10 @@ class EraseTest {
 
     @AfterEach
     void stopAll() {
-        Flux.fromIterable(nodes.values()).flatMap(RaftNode::close).then(closeOther).block(LIMIT);
+        Flux.fromIterable(nodes.values())
+                .flatMap(RaftNode::close)
+                .then(closeOther)
+                .block(LIMIT);
     }
 
     @Test
@@ -126,7 +129,9 @@ class EraseTest {
         assertThat(run.exitCode()).as(run.text()).isZero();
         assertThat(run.text()).contains("n1 has erased", "n2 has erased", "n3 has erased", "earlier backups");
         assertErased();
-        assertThat(files(root.resolve("n1"))).filteredOn(file -> file.toString().endsWith(".snap")).hasSize(2);
+        assertThat(files(root.resolve("n1")))
+                .filteredOn(file -> file.toString().endsWith(".snap"))
+                .hasSize(2);
         assertRestartKeepsRows();
     }
 
@@ -231,7 +236,8 @@ class EraseTest {
                 .start()
                 .block(LIMIT));
         closeOther = host.close();
-        assertThat(raft("groups create people --kind people --replicas 1").exitCode()).isZero();
+        assertThat(raft("groups create people --kind people --replicas 1").exitCode())
+                .isZero();
         raft("groups create other --kind people --replicas 1");
         ServiceClient client = service.client(host, "people");
         ServiceClient other = service.client(host, "other");

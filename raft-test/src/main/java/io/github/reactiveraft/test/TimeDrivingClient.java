@@ -1,10 +1,10 @@
 package io.github.reactiveraft.test;
 
-import io.github.reactiveraft.api.Erasure;
 import io.github.reactiveraft.api.Change;
 import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.CommandVersions;
 import io.github.reactiveraft.api.Diagnosis;
+import io.github.reactiveraft.api.Erasure;
 import io.github.reactiveraft.api.LeaderChange;
 import io.github.reactiveraft.api.MemberStatus;
 import io.github.reactiveraft.api.MemberStep;

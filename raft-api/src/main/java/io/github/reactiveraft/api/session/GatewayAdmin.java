@@ -1,8 +1,8 @@
 package io.github.reactiveraft.api.session;
 
-import io.github.reactiveraft.api.Erasure;
 import io.github.reactiveraft.api.CommandVersions;
 import io.github.reactiveraft.api.Diagnosis;
+import io.github.reactiveraft.api.Erasure;
 import io.github.reactiveraft.api.MemberStatus;
 import io.github.reactiveraft.api.MemberStep;
 import io.github.reactiveraft.api.Members;

@@ -30,7 +30,12 @@ public final class EraseCommand extends ConnectedCommand {
     private final List<Result> failed = new ArrayList<>();
 
     /** @param problems why the member has not erased everything, and what to do */
-    private record Result(String group, String member, boolean erased, @Nullable Long index, List<String> problems) {}
+    private record Result(
+            String group,
+            String member,
+            boolean erased,
+            @Nullable Long index,
+            List<String> problems) {}
 
     /** The members with the leader first, and the leader's term. */
     private record Lineup(List<NodeId> members, long term) {}
@@ -77,8 +82,10 @@ public final class EraseCommand extends ConnectedCommand {
                 exitCode = Math.max(exitCode, erase(group, admin, member, done));
             }
             members = statuses(admin);
-            if (exitCode != ExitCodes.DONE || (before.term() > 0 && lineup(members).equals(before))) {
-                RemainingCopy.inState(group, done, reportOf(client, members).groups().get(0))
+            if (exitCode != ExitCodes.DONE
+                    || (before.term() > 0 && lineup(members).equals(before))) {
+                RemainingCopy.inState(
+                                group, done, reportOf(client, members).groups().get(0))
                         .forEach(this::print);
                 return exitCode;
             }

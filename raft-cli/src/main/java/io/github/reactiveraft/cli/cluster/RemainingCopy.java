@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param group null if it is outside of the groups
  * @param amount how many or how much; null if that is not known
  */
-record RemainingCopy(@Nullable String group, String copy, @Nullable String amount, String until) {
+record RemainingCopy(
+        @Nullable String group, String copy, @Nullable String amount, String until) {
 
     static final List<RemainingCopy> OUTSIDE = List.of(
             new RemainingCopy(null, "earlier backups, also scheduled ones", null, "you or their retention delete them"),

@@ -41,8 +41,8 @@ record GroupImport(Hosts hosts, ImportDirectory imports, Path backup, Consumer<M
         return hosts.admin()
                 .placement()
                 .flatMapIterable(now -> now.groups().values())
-                .filter(group -> group.spec().name().equals(spec.name())
-                        && group.hosts().size() < spec.replicas())
+                .filter(group ->
+                        group.spec().name().equals(spec.name()) && group.hosts().size() < spec.replicas())
                 .flatMap(group -> Mono.justOrEmpty(group.problem()))
                 .map(problem -> "Warning: " + spec.name() + " has fewer replicas than it should. " + problem)
                 .next()

@@ -1,11 +1,9 @@
 package io.github.reactiveraft.core.replicated;
 
-import java.util.LongSummaryStatistics;
-import java.time.Instant;
-import io.github.reactiveraft.api.Erasure;
 import io.github.reactiveraft.api.BlockingStateMachine;
 import io.github.reactiveraft.api.ClusterIdentity;
 import io.github.reactiveraft.api.Codec;
+import io.github.reactiveraft.api.Erasure;
 import io.github.reactiveraft.api.ForwardingStateMachine;
 import io.github.reactiveraft.api.LeaderExecution;
 import io.github.reactiveraft.api.StateMachine;
@@ -16,6 +14,8 @@ import io.github.reactiveraft.api.session.NamedCodec;
 import io.github.reactiveraft.api.session.UserCodeGuard;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.time.Instant;
+import java.util.LongSummaryStatistics;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;

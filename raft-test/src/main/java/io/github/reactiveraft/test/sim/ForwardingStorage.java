@@ -1,6 +1,5 @@
 package io.github.reactiveraft.test.sim;
 
-import io.github.reactiveraft.core.internal.files.ErasableLog;
 import io.github.reactiveraft.api.model.EntryBatch;
 import io.github.reactiveraft.api.model.Recovered;
 import io.github.reactiveraft.api.model.StrandedRun;
@@ -9,6 +8,7 @@ import io.github.reactiveraft.api.spi.LogStorage;
 import io.github.reactiveraft.api.spi.LogWrite;
 import io.github.reactiveraft.api.spi.SnapshotStorage;
 import io.github.reactiveraft.api.spi.StorageIdentity;
+import io.github.reactiveraft.core.internal.files.ErasableLog;
 import java.util.List;
 import java.util.Optional;
 

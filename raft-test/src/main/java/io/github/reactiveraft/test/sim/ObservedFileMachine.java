@@ -1,6 +1,5 @@
 package io.github.reactiveraft.test.sim;
 
-import reactor.core.publisher.Mono;
 import io.github.reactiveraft.api.CheckpointCodec;
 import io.github.reactiveraft.api.FileStateMachine;
 import io.github.reactiveraft.api.QueryView;
@@ -11,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Mono;
 
 /** The same for a state machine with files. It also releases what the end of a real process would release. */
 final class ObservedFileMachine<C, Q, R> extends ObservedBlockingMachine<C, Q, R> implements FileStateMachine<C, Q, R> {

@@ -1,11 +1,11 @@
 package io.github.reactiveraft.test.sim;
 
-import io.github.reactiveraft.api.Erasure;
 import io.github.reactiveraft.api.Change;
 import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.Codecs;
 import io.github.reactiveraft.api.CommandVersions;
 import io.github.reactiveraft.api.Diagnosis;
+import io.github.reactiveraft.api.Erasure;
 import io.github.reactiveraft.api.LeaderChange;
 import io.github.reactiveraft.api.MemberStatus;
 import io.github.reactiveraft.api.MemberStep;

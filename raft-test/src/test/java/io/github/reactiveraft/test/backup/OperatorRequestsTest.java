@@ -1,12 +1,12 @@
 package io.github.reactiveraft.test.backup;
 
-import io.github.reactiveraft.api.RaftAdmin;
 import static io.github.reactiveraft.core.backup.BackupProgress.NONE;
 import static io.github.reactiveraft.test.backup.Samples.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.RaftAdmin;
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftNode;
@@ -143,7 +143,8 @@ class OperatorRequestsTest {
     void erasureNamesTheSnapshotThatABackupStillReads() {
         NodeId member = cluster.followers().get(0).id();
         RaftAdmin admin = raft(cluster.followers().get(0)).admin();
-        Disposable backup = admin.takeBackup().concatMap(chunk -> Mono.never(), 0).subscribe();
+        Disposable backup =
+                admin.takeBackup().concatMap(chunk -> Mono.never(), 0).subscribe();
         cluster.advance(Duration.ofSeconds(1));
 
         assertThat(await(cluster.drive(admin.erase(member))).leftovers())

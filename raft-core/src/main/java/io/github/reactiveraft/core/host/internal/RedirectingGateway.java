@@ -1,8 +1,8 @@
 package io.github.reactiveraft.core.host.internal;
 
-import io.github.reactiveraft.api.Erasure;
 import io.github.reactiveraft.api.Change;
 import io.github.reactiveraft.api.ClusterId;
+import io.github.reactiveraft.api.Erasure;
 import io.github.reactiveraft.api.LeaderChange;
 import io.github.reactiveraft.api.MemberStatus;
 import io.github.reactiveraft.api.Members;

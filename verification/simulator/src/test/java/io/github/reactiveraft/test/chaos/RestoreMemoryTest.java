@@ -200,7 +200,8 @@ class RestoreMemoryTest {
         hosts.advance(Duration.ofSeconds(2));
         assertThat(hosts.host("h1").orElseThrow().placement().groups()).containsOnlyKeys(name);
         assertThat(hosts.simulator().hosts())
-                .flatMap(host -> host.directory().groups().stream().map(GroupId::name).toList())
+                .flatMap(host ->
+                        host.directory().groups().stream().map(GroupId::name).toList())
                 .containsOnly(name);
     }
 }

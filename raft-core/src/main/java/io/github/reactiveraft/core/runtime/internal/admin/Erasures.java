@@ -1,7 +1,5 @@
 package io.github.reactiveraft.core.runtime.internal.admin;
 
-import java.util.concurrent.TimeoutException;
-import java.util.function.Supplier;
 import static reactor.core.publisher.Sinks.EmitFailureHandler.FAIL_FAST;
 
 import io.github.reactiveraft.api.Erasure;
@@ -18,6 +16,8 @@ import io.github.reactiveraft.core.runtime.internal.state.SnapshotRequests;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

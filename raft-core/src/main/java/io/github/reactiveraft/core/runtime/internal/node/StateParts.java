@@ -1,12 +1,12 @@
 package io.github.reactiveraft.core.runtime.internal.node;
 
-import io.github.reactiveraft.core.runtime.internal.admin.Erasures;
 import io.github.reactiveraft.api.CommandVersions;
 import io.github.reactiveraft.api.NodeMetrics;
 import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.api.model.SnapshotMeta;
 import io.github.reactiveraft.core.replicated.Applied;
 import io.github.reactiveraft.core.replicated.Replica;
+import io.github.reactiveraft.core.runtime.internal.admin.Erasures;
 import io.github.reactiveraft.core.runtime.internal.client.ChangeRing;
 import io.github.reactiveraft.core.runtime.internal.client.ChangeTopics;
 import io.github.reactiveraft.core.runtime.internal.client.ClientFrontend;

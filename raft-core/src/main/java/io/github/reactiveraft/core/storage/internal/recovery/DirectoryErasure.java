@@ -1,6 +1,5 @@
 package io.github.reactiveraft.core.storage.internal.recovery;
 
-import java.util.concurrent.atomic.AtomicBoolean;
 import io.github.reactiveraft.core.internal.files.ErasableLog;
 import io.github.reactiveraft.core.storage.Disk;
 import io.github.reactiveraft.core.storage.DiskFullException;
@@ -10,11 +9,11 @@ import io.github.reactiveraft.core.storage.internal.file.StorageErrors;
 import io.github.reactiveraft.core.storage.internal.journal.JournalErasure;
 import io.github.reactiveraft.core.storage.internal.log.Segment;
 import io.github.reactiveraft.core.storage.internal.log.SegmentHeader;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

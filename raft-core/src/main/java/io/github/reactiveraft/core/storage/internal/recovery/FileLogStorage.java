@@ -1,6 +1,5 @@
 package io.github.reactiveraft.core.storage.internal.recovery;
 
-import io.github.reactiveraft.core.internal.files.ErasableLog;
 import io.github.reactiveraft.api.ClusterIdentity;
 import io.github.reactiveraft.api.model.EntryBatch;
 import io.github.reactiveraft.api.model.EntryId;
@@ -18,6 +17,7 @@ import io.github.reactiveraft.api.spi.SnapshotWriter;
 import io.github.reactiveraft.api.spi.StorageException;
 import io.github.reactiveraft.api.spi.StorageException.Reason;
 import io.github.reactiveraft.api.spi.StorageIdentity;
+import io.github.reactiveraft.core.internal.files.ErasableLog;
 import io.github.reactiveraft.core.internal.files.FileManifest;
 import io.github.reactiveraft.core.internal.files.FileSnapshotStorage;
 import io.github.reactiveraft.core.internal.files.FileSnapshotWriter;
@@ -296,7 +296,10 @@ public final class FileLogStorage implements LogStorage, WatchedDirectory, Journ
     @Override
     public Optional<Steps> erasure() {
         return Optional.of(new DirectoryErasure(
-                disk, this::requireOpen, this::change, access == null ? null : access.journal().erasure()));
+                disk,
+                this::requireOpen,
+                this::change,
+                access == null ? null : access.journal().erasure()));
     }
 
     @Override

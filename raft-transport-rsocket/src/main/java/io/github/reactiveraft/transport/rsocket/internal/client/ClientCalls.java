@@ -1,9 +1,9 @@
 package io.github.reactiveraft.transport.rsocket.internal.client;
 
-import io.github.reactiveraft.api.Erasure;
 import io.github.reactiveraft.api.Change;
 import io.github.reactiveraft.api.CommandVersions;
 import io.github.reactiveraft.api.Diagnosis;
+import io.github.reactiveraft.api.Erasure;
 import io.github.reactiveraft.api.LeaderChange;
 import io.github.reactiveraft.api.MemberStatus;
 import io.github.reactiveraft.api.MemberStep;

@@ -1,9 +1,8 @@
 package io.github.reactiveraft.transport.rsocket.internal.client;
 
-import io.github.reactiveraft.transport.rsocket.internal.wire.ErasureCodec;
-import io.github.reactiveraft.api.Erasure;
 import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.CommandVersions;
+import io.github.reactiveraft.api.Erasure;
 import io.github.reactiveraft.api.Members;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
@@ -15,6 +14,7 @@ import io.github.reactiveraft.transport.rsocket.internal.connection.PeerLink;
 import io.github.reactiveraft.transport.rsocket.internal.wire.ClientErrors;
 import io.github.reactiveraft.transport.rsocket.internal.wire.ClientRequest;
 import io.github.reactiveraft.transport.rsocket.internal.wire.ClientRequest.Operation;
+import io.github.reactiveraft.transport.rsocket.internal.wire.ErasureCodec;
 import io.github.reactiveraft.transport.rsocket.internal.wire.MembersTextCodec;
 import io.github.reactiveraft.transport.rsocket.internal.wire.WireFormat;
 import io.rsocket.Payload;
