@@ -147,6 +147,21 @@ public final class Backups {
     }
 
     /**
+     * Restores the backup of a service like {@link #restore(Backup, NodeId, Members, Path, BackupProgress)}, but so
+     * that it starts paused. It takes commands and queries, but no timer runs, no row expires and no durable consumer
+     * gets an event until an operator runs {@code raft service --resume}. Use it for a copy beside the original, which
+     * would otherwise repeat that one's effects. The new cluster is at feature level 4 from the start.
+     *
+     * @throws io.github.reactiveraft.api.spi.StorageException also if the backup is not that of a service
+     */
+    public static ClusterIdentity restorePaused(
+            Backup backup, NodeId node, Members members, Path directory, BackupProgress progress) {
+        return BackupRestorer.onOneNode(backup, node, members, now(), new SecureRandom())
+                .paused()
+                .into(Disk.in(directory), progress);
+    }
+
+    /**
      * Restores a backup into the empty data directory of one member of a new cluster, and must be called for every
      * member. This method blocks. If it is interrupted, no node will start from the incomplete directory, and you can
      * repeat the call. Prefer {@link #restore(Backup, NodeId, Members, Path, BackupProgress)}, which is called once and

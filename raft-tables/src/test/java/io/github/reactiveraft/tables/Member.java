@@ -9,6 +9,7 @@ import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.LeaderExecution;
 import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.api.host.GroupId;
+import io.github.reactiveraft.api.internal.ServiceBytes;
 import io.github.reactiveraft.tables.internal.machine.ServiceMachine;
 import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
 import io.github.reactiveraft.tables.internal.protocol.JsonMessage;
@@ -103,6 +104,18 @@ final class Member {
                 .block();
         assertThat(bytes(next.twin.storedState().toStream(converted))).isEqualTo(snapshot);
         next.store = store.copy();
+        next.twin.storedState().open(next.store);
+        next.index = index;
+        next.now = now;
+        return next;
+    }
+
+    /** A member of a new cluster that was restored paused from this one's snapshot. */
+    Member restoredPaused(Service service) {
+        Member next = new Member(service, true);
+        ByteBuffer snapshot = ByteBuffer.wrap(snapshot()).putInt(0, ServiceBytes.PAUSED_STATE);
+        next.machine.restore(Flux.just(snapshot)).block();
+        next.twin.storedState().toStore(Flux.just(snapshot), next.store).block();
         next.twin.storedState().open(next.store);
         next.index = index;
         next.now = now;

@@ -26,7 +26,9 @@ public enum LibraryFeature {
     FORMER_NAMES(3, "0.5", Part.HOSTS),
     LEADER_ZONES(4, "0.6", Part.HOSTS),
     WIDE_DELIVERY_WINDOW(4, "0.6", Part.SERVICES),
-    FORMER_KEYS_ARE_ONLY_READ(4, "0.6", Part.SERVICES);
+    FORMER_KEYS_ARE_ONLY_READ(4, "0.6", Part.SERVICES),
+    IMPORT_OF_ROWS(4, "0.6", Part.SERVICES),
+    PAUSED_RESTORE(4, "0.6", Part.SERVICES);
 
     /** All releases in their order. The last is this one. */
     public static final List<String> RELEASES = List.of("0.1", "0.2", "0.3", "0.4", "0.5", "0.6");

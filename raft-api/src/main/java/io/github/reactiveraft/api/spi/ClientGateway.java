@@ -1,11 +1,11 @@
 package io.github.reactiveraft.api.spi;
 
-import io.github.reactiveraft.api.Erasure;
 import io.github.reactiveraft.api.Change;
 import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.ClusterIdentity;
 import io.github.reactiveraft.api.CommandVersions;
 import io.github.reactiveraft.api.Diagnosis;
+import io.github.reactiveraft.api.Erasure;
 import io.github.reactiveraft.api.LeaderChange;
 import io.github.reactiveraft.api.MemberStatus;
 import io.github.reactiveraft.api.MemberStep;
@@ -15,6 +15,7 @@ import io.github.reactiveraft.api.PlannedStep;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.ReadMode;
 import io.github.reactiveraft.api.WatchPosition;
+import io.github.reactiveraft.api.internal.ServiceBytes;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.Ticket;
 import java.util.List;
@@ -205,5 +206,13 @@ public interface ClientGateway {
 
     private static RaftException withoutMembers() {
         return new RaftException.Unavailable("This node does not answer questions about the members: ask another one");
+    }
+
+    /**
+     * Whether only an administrator may submit this command, as the import of rows into a service. A transport that
+     * authorizes its clients asks this for each command. It does not block.
+     */
+    default boolean needsAdmin(Bytes command) {
+        return ServiceBytes.isAdminCommand(command.buffer());
     }
 }

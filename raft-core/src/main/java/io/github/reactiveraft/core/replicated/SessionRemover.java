@@ -20,6 +20,7 @@ public final class SessionRemover {
     }
 
     private final Consumer<ByteBuffer> output;
+    private final Consumer<ByteBuffer> state;
     private final boolean isBackup;
 
     private ByteBuffer field = ByteBuffer.allocate(Long.BYTES);
@@ -31,12 +32,17 @@ public final class SessionRemover {
     private boolean isKept;
 
     public SessionRemover(Consumer<ByteBuffer> output) {
-        this(output, false);
+        this(output, output, false);
     }
 
-    /** @param isBackup whether the digest becomes {@link SnapshotDigest.Check#ADVISORY} */
-    public SessionRemover(Consumer<ByteBuffer> output, boolean isBackup) {
+    /**
+     * Passes on the application's state apart from what comes before it.
+     *
+     * @param isBackup whether the digest becomes {@link SnapshotDigest.Check#ADVISORY}
+     */
+    public SessionRemover(Consumer<ByteBuffer> output, Consumer<ByteBuffer> state, boolean isBackup) {
         this.output = output;
+        this.state = state;
         this.isBackup = isBackup;
     }
 
@@ -56,13 +62,16 @@ public final class SessionRemover {
                         stage == Stage.SHORT_BLOCK ? SessionSnapshotFormat.SESSION_BYTES : Integer.BYTES);
             }
         }
-        output.accept(chunk);
+        state.accept(chunk);
     }
 
     private void advance(ByteBuffer whole) {
         if (stage == Stage.MAGIC) {
-            isKept = true;
-            stage = whole.getLong(0) == SessionSnapshotFormat.MAGIC ? Stage.FIRST_LENGTH : Stage.STATE;
+            isKept = whole.getLong(0) == SessionSnapshotFormat.MAGIC;
+            stage = isKept ? Stage.FIRST_LENGTH : Stage.STATE;
+            if (!isKept) {
+                state.accept(whole);
+            }
         } else if (stage == Stage.SHORT_BLOCK) {
             isKept = false;
             stage = Stage.LENGTH;
@@ -91,7 +100,7 @@ public final class SessionRemover {
     public boolean finish() {
 
         if (stage == Stage.MAGIC) {
-            output.accept(field.flip());
+            state.accept(field.flip());
             stage = Stage.STATE;
         }
         return stage == Stage.STATE;

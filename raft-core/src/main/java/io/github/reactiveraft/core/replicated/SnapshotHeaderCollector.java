@@ -45,16 +45,17 @@ public final class SnapshotHeaderCollector {
      * The bytes that were taken, with this identity in the first block. A payload that begins with the application's
      * state gets such a block.
      *
+     * @param leastVersion to which a lower command version is raised
      * @throws IllegalArgumentException if the block is invalid
      */
-    public ByteBuffer with(ClusterIdentity identity) {
+    public ByteBuffer with(ClusterIdentity identity, int leastVersion) {
         int end = hasSessions() ? blockEnd() : 0;
         ByteBuffer out = ByteBuffer.allocate(2 * END + Integer.BYTES)
                 .order(ByteOrder.LITTLE_ENDIAN)
                 .putLong(SessionSnapshotFormat.MAGIC)
                 .putInt(SessionSnapshotFormat.FULL_START_BYTES)
                 .putLong(end >= VERSION_AT ? bytes.getLong(BLOCK_AT) : 0)
-                .putInt(end >= IDENTITY_AT ? bytes.getInt(VERSION_AT) : 1);
+                .putInt(Math.max(leastVersion, end >= IDENTITY_AT ? bytes.getInt(VERSION_AT) : 1));
         identity.writeTo(out);
         if (end <= BLOCK_AT) {
             // There are no blocks, so the length of 0 that ends them comes next.

@@ -94,7 +94,7 @@ class SnapshotDigestTest {
         byte[] snapshot = snapshot(9);
         for (int size = 1; size <= snapshot.length; size++) {
             ByteBuffer output = ByteBuffer.allocate(snapshot.length);
-            SessionRemover remover = new SessionRemover(output::put, isBackup);
+            SessionRemover remover = new SessionRemover(output::put, output::put, isBackup);
             for (int at = 0; at < snapshot.length; at += size) {
                 remover.accept(ByteBuffer.wrap(snapshot, at, Math.min(size, snapshot.length - at)));
             }

@@ -135,7 +135,7 @@ final class Bank<V> {
 
     private ServiceBuilder service() {
         return Service.named("bank")
-                .table(byOwner, byBadge, JOURNAL)
+                .table(byOwner, byBadge, JOURNAL, BankImport.CARDS.uniqueIndex("number"))
                 .refusal(Declined.class)
                 .consumer(MAILER)
                 .voidCommand(

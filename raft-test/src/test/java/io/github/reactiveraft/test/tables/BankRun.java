@@ -89,6 +89,11 @@ final class BankRun {
         Disposable listeners = listeners().subscribe(next -> {}, failures::add);
         Flux<?> clients = Flux.range(1, 4).flatMap(number -> use("c" + number));
 
+        BankImport cards = new BankImport();
+        Disposable importing = cards.run(
+                        cluster.backgroundClient("importer"), Mono.delay(Duration.ofMillis(1_500), cluster.scheduler()))
+                .subscribe(none -> {}, failures::add);
+
         cluster.drive(clients.takeUntilOther(Mono.when(cluster.chaos(CHAOS), upgrade())))
                 .blockLast();
         isCalm = true;
@@ -104,6 +109,9 @@ final class BankRun {
             cluster.advance(Duration.ofSeconds(1));
         }
         listeners.dispose();
+        importing.dispose();
+        cards.run(cluster.client("finisher"), Mono.empty()).block();
+        cards.check(auditor);
 
         assertThat(failures).isEmpty();
         // After a stop of all members, the log's time follows a wall clock. If that is ahead, a lease ends early.

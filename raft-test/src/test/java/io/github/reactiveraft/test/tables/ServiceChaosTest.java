@@ -5,8 +5,8 @@ import io.github.reactiveraft.test.Seeds;
 import org.junit.jupiter.api.Tag;
 
 /**
- * Failing handlers, expiry, timers, indexes, followers, subscribers, durable consumers and a rolling upgrade, all at
- * once under random faults. Every third seed has a table of three pages.
+ * Failing handlers, expiry, timers, indexes, followers, subscribers, durable consumers, an import and a rolling
+ * upgrade, all at once under random faults. Every third seed has a table of three pages.
  */
 class ServiceChaosTest {
 

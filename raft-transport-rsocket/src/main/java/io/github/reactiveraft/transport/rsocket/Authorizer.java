@@ -20,7 +20,10 @@ public interface Authorizer {
         READ,
         /** Commands and their sessions. */
         WRITE,
-        /** Planning and changing the members, transfers of the leadership, snapshots, and backups of all data. */
+        /**
+         * Planning and changing the members, transfers of the leadership, snapshots, backups of all data, erasing
+         * removed data, and importing rows into a service or resuming it.
+         */
         ADMIN
     }
 

@@ -67,6 +67,11 @@ public final class InvalidValueException extends IllegalArgumentException {
         return path;
     }
 
+    /** The message without the path. */
+    public String problem() {
+        return problem;
+    }
+
     public Kind kind() {
         return kind;
     }

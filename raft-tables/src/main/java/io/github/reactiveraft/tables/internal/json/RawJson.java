@@ -4,6 +4,7 @@ import java.io.ByteArrayOutputStream;
 import java.util.Arrays;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import tools.jackson.core.JsonParser;
 
 /** Takes JSON objects apart and joins them, without knowing their types. The JSON must be well-formed. */
@@ -44,8 +45,30 @@ public final class RawJson {
         return out.toByteArray();
     }
 
+    /** An array or an object in which each value is replaced. The names and the order stay. */
+    static byte[] withEach(byte[] json, UnaryOperator<byte[]> replacement) {
+        RawJson in = new RawJson(json);
+        boolean isObject = in.next() == '{';
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        out.write(json[in.position++]);
+        while (in.next() != '}' && in.next() != ']') {
+            if (out.size() > 1) {
+                out.write(',');
+            }
+            if (isObject) {
+                out.writeBytes(in.value());
+                out.write(':');
+                in.skipSeparator();
+            }
+            out.writeBytes(replacement.apply(in.value()));
+            in.skipSeparator();
+        }
+        out.write(in.next());
+        return out.toByteArray();
+    }
+
     /** What a JSON string says. */
-    static String text(byte[] string) {
+    public static String text(byte[] string) {
         String plain = new PlainReader(string).text();
         return plain == null ? Json.read(string, JsonParser::getString) : plain;
     }
@@ -86,7 +109,7 @@ public final class RawJson {
     }
 
     private boolean isAtEndOfValue() {
-        return position == json.length || ",:} \t\r\n".indexOf(json[position]) >= 0;
+        return position == json.length || ",:}] \t\r\n".indexOf(json[position]) >= 0;
     }
 
     private void skipString() {

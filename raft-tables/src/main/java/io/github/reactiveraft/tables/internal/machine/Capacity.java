@@ -3,6 +3,8 @@ package io.github.reactiveraft.tables.internal.machine;
 import io.github.reactiveraft.api.HeapBudget;
 import io.github.reactiveraft.tables.Refusal;
 import io.github.reactiveraft.tables.Table;
+import io.github.reactiveraft.tables.internal.json.Json;
+import io.github.reactiveraft.tables.internal.json.RawJson;
 import io.github.reactiveraft.tables.internal.json.TypeMapper;
 import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
 import io.github.reactiveraft.tables.internal.schema.Definition;
@@ -189,6 +191,15 @@ final class Capacity {
         return refusalByHeap(commit.growth(table -> true, TableData::heapBytes), budget.reserve() / 2);
     }
 
+    /** Why ordinary rows of these sizes would not fit; null if they would. */
+    @Nullable
+    Refusal refusalOfGrowth(long bytes, long heapBytes) {
+        long quota = state.binding().schema().quota();
+        return usedBytes(state) + bytes > quota
+                ? new Refusal(new Refusal.QuotaExceeded(quota))
+                : refusalByHeap(heapBytes, 0);
+    }
+
     /** Whether a small row fits without any reserve. */
     boolean hasRoom() {
         return usedBytes(state) < state.binding().schema().quota() && hasHeapRoom();
@@ -230,6 +241,16 @@ final class Capacity {
                 .filter(table -> commit.growth(table::equals, TableData::size) <= allowedEvents)
                 .mapToLong(table -> state.data(table).byteCount())
                 .sum();
+    }
+
+    /** A refusal of this class as a sentence for operators. */
+    static String describe(Refusal full) {
+        byte[] remedy = RawJson.fields(Json.utf8(full.json())).get("remedy");
+        return remedy != null
+                ? RawJson.text(remedy)
+                : "The quota of "
+                        + full.reason(Refusal.QuotaExceeded.class).orElseThrow().quotaBytes()
+                        + " bytes is used up: raise it, or remove rows";
     }
 
     /** Clients of all releases skip the further field, and show it in the message. */

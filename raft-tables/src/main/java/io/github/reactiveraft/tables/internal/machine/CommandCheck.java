@@ -2,16 +2,19 @@ package io.github.reactiveraft.tables.internal.machine;
 
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.internal.FailureReason;
+import io.github.reactiveraft.api.internal.ServiceBytes;
 import io.github.reactiveraft.api.session.LibraryFeature;
 import io.github.reactiveraft.tables.Transaction;
 import io.github.reactiveraft.tables.internal.json.InvalidValueException;
 import io.github.reactiveraft.tables.internal.json.Json;
 import io.github.reactiveraft.tables.internal.json.Scope;
+import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
 import io.github.reactiveraft.tables.internal.protocol.KeyedCommand;
 import io.github.reactiveraft.tables.internal.protocol.Outcomes;
 import io.github.reactiveraft.tables.internal.protocol.Signature;
 import io.github.reactiveraft.tables.internal.schema.Binding;
 import io.github.reactiveraft.tables.internal.schema.Handler;
+import java.nio.ByteBuffer;
 import java.util.Objects;
 
 /**
@@ -47,6 +50,14 @@ record CommandCheck(Binding binding, boolean logsWrites) {
             }
         } catch (RuntimeException invalid) {
             throw rejection(invalid);
+        }
+    }
+
+    /** The transport tells the commands of administrators by their first bytes, and JSON has many spellings. */
+    static void requireAuthorizedSpelling(String name, byte[] message) {
+        if (name.startsWith(BuiltIn.PREFIX + "admin-") && !ServiceBytes.isAdminCommand(ByteBuffer.wrap(message))) {
+            throw new InvalidValueException(
+                    "This command must begin with {\"" + name + "\", without spaces, escapes or an idempotency key");
         }
     }
 

@@ -8,6 +8,7 @@ import io.github.reactiveraft.tables.internal.json.InvalidValueException;
 import io.github.reactiveraft.tables.internal.json.Json;
 import io.github.reactiveraft.tables.internal.json.Scope;
 import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
+import io.github.reactiveraft.tables.internal.protocol.Import;
 import io.github.reactiveraft.tables.internal.protocol.JsonMessage;
 import io.github.reactiveraft.tables.internal.protocol.KeyOptions;
 import io.github.reactiveraft.tables.internal.protocol.KeyedCommand;
@@ -38,7 +39,9 @@ final class CommandRunner {
             BuiltIn.DiscardFailed.class,
             BuiltIn.Hold.class,
             BuiltIn.Release.class,
-            BuiltIn.Drop.class);
+            BuiltIn.Drop.class,
+            BuiltIn.Resume.class,
+            Import.class);
 
     private static final String COMMAND = "command ";
 
@@ -70,6 +73,7 @@ final class CommandRunner {
         try {
             keyed = KeyedCommand.read(message);
             name = Json.tagOf(keyed.command());
+            CommandCheck.requireAuthorizedSpelling(name, message);
             Signature signature = OF_LEADER.getOrDefault(name, OF_OPERATORS.get(name));
             builtIn = signature == null ? null : signature.read(keyed.command(), Scope.LENIENT);
         } catch (InvalidValueException malformed) {
@@ -111,6 +115,8 @@ final class CommandRunner {
             return LibraryFeature.WIDE_DELIVERY_WINDOW.version();
         } else if (options.keepsOneKey()) {
             return LibraryFeature.FORMER_KEYS_ARE_ONLY_READ.version();
+        } else if (builtIn instanceof Import) {
+            return LibraryFeature.IMPORT_OF_ROWS.version();
         }
         return builtIn instanceof BuiltIn.Drop
                 ? LibraryFeature.SUSPENSION_AFTER_ROLLBACK.version()
@@ -124,8 +130,20 @@ final class CommandRunner {
             return new FailedWork(draft, timers, migrations).discard(discard.id());
         } else if (command instanceof BuiltIn.Drop drop) {
             return drop(drop.element());
+        } else if (command instanceof Import rows) {
+            return RowImport.execute(draft, handlers, rows);
+        } else if (command instanceof BuiltIn.Resume) {
+            return resume();
         }
         return holds.hold();
+    }
+
+    private JsonMessage resume() {
+        boolean wasPaused = state.isPaused();
+        if (wasPaused) {
+            draft.resume();
+        }
+        return Outcomes.result(Json.utf8(String.valueOf(wasPaused)));
     }
 
     private JsonMessage drop(String element) {

@@ -50,7 +50,9 @@ final class ConsumerCommands {
 
     static BuiltIn.@Nullable Batch claim(BuiltIn.Claim claim, Transaction tx) {
         Optional<Table<Long, BuiltIn.Waiting>> outbox = outbox(claim.consumer(), tx);
-        if (outbox.isEmpty() || tx.get(OwnTables.LEASES, claim.consumer()).isPresent()) {
+        if (outbox.isEmpty()
+                || ((PendingTransaction) tx).state.isPaused()
+                || tx.get(OwnTables.LEASES, claim.consumer()).isPresent()) {
             return null;
         }
         List<BuiltIn.Waiting> events = eventsAfter(0, BATCH_EVENTS, outbox.get(), tx);

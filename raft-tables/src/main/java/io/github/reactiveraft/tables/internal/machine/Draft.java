@@ -123,6 +123,11 @@ final class Draft {
         writes.log(log);
     }
 
+    void resume() {
+        state.resume();
+        writes.resume();
+    }
+
     /** Has all members drop their logs up to here, because the next release may not be able to start from those. */
     void compactLogs() {
         log(new ServiceState.LogState(index(), false, state.log().orElseThrow().handlersMayChangeFrom()));

@@ -249,7 +249,7 @@ final class HandlerRunner {
 
     /** Within {@link #attempt}: a transaction for a handler, which the test kit tries first. */
     PendingTransaction begin(String name, Object source, HandlerInspector.Call call, boolean isMigration) {
-        long seed = transactionCount++;
+        long seed = transactionCount;
         if (inspector != null && !name.contains(" " + BuiltIn.PREFIX)) {
             try {
                 inspector.inspect(name, source, call, () -> new PendingTransaction(state, seed, isMigration));
@@ -258,7 +258,12 @@ final class HandlerRunner {
                 throw found;
             }
         }
-        PendingTransaction transaction = new PendingTransaction(state, seed, isMigration);
+        return begin(isMigration);
+    }
+
+    /** Within {@link #attempt}: a transaction whose commit is stored. */
+    PendingTransaction begin(boolean isMigration) {
+        PendingTransaction transaction = new PendingTransaction(state, transactionCount++, isMigration);
         latest = transaction;
         return transaction;
     }

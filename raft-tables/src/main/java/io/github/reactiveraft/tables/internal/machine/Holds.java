@@ -18,7 +18,10 @@ record Holds(Draft draft) {
     static Optional<Instant> endOf(ServiceState state) {
         return state.data(OwnTables.LEASES.name()).size() == 0
                 ? Optional.empty()
-                : new StateView(state, true).expiry(OwnTables.LEASES, lease(state));
+                : new StateView(state, true)
+                        .expiry(OwnTables.LEASES, lease(state))
+                        // In a pause, a row stays visible beyond its time.
+                        .filter(end -> end.toEpochMilli() > state.position().time());
     }
 
     boolean isHeld() {
@@ -39,7 +42,7 @@ record Holds(Draft draft) {
     }
 
     JsonMessage release(long hold) {
-        if (!draft.get(OwnTables.LEASES, lease(draft.state)).equals(Optional.of(hold))) {
+        if (!isHeld() || !draft.get(OwnTables.LEASES, lease(draft.state)).equals(Optional.of(hold))) {
             return HandlerRunner.NO_RESULT;
         }
         draft.remove(OwnTables.LEASES, lease(draft.state));

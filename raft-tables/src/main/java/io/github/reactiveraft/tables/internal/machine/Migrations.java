@@ -111,7 +111,7 @@ final class Migrations {
     }
 
     private HandlerRunner.Ended run(String name, Definition.Migration migration, StoredRow row, boolean mayOverwrite) {
-        if (row.expiresAt() <= draft.time()) {
+        if (row.expiresAt() <= state.expiredUpTo()) {
             return HandlerRunner.Ended.done(HandlerRunner.NO_RESULT, null);
         }
         for (String other : onSameTable(migration)) {
@@ -134,7 +134,7 @@ final class Migrations {
         };
         HandlerRunner.Ended ended = handlers.attempt("migration " + name, row.key(), () -> {
             PendingTransaction transaction = handlers.begin("migration " + name, migration.source(), call, true);
-            transaction.shard = state.definition().scopeOfMigration();
+            transaction.shard = state.definition().scopeOfShard();
             transaction.capacity = draft.capacity;
             try {
                 call.run(transaction);

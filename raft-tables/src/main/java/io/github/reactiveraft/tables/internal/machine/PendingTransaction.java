@@ -47,7 +47,7 @@ public final class PendingTransaction extends StateView implements Transaction {
     private static final int CHANGE_BYTES = 64;
 
     /** Far enough that no log time gets there, and near enough that no sum overflows. */
-    private static final Instant LATEST = Instant.parse("9999-12-31T00:00:00Z");
+    static final Instant LATEST = Instant.parse("9999-12-31T00:00:00Z");
 
     private final long seed;
     private final Scope scope;
@@ -158,6 +158,8 @@ public final class PendingTransaction extends StateView implements Transaction {
     public <K, V> V put(Table<K, V> table, K key, V value, Instant expiry) {
         if (expiry.isAfter(now())) {
             return put(table, key, value, after(Duration.between(now(), expiry.isAfter(LATEST) ? LATEST : expiry)));
+        } else if (expiry.isAfter(Instant.ofEpochMilli(state.expiredUpTo()))) {
+            return put(table, key, value, expiry.plusNanos(999_999).toEpochMilli());
         }
         remove(table, key);
         return value;
@@ -172,7 +174,7 @@ public final class PendingTransaction extends StateView implements Transaction {
                 + (delay.isNegative() ? 1 : Math.max(1, delay.plusNanos(999_999).toMillis()));
     }
 
-    private <K, V> V put(Table<K, V> table, K key, V value, long expiresAt) {
+    <K, V> V put(Table<K, V> table, K key, V value, long expiresAt) {
         TableDefinition types = state.definition().table(table);
         boolean isKept = !scope.hides(types.element());
         if (!isKept && state.log().isPresent()) {

@@ -38,6 +38,9 @@ public final class ServiceState {
      */
     private long replayedDigest;
 
+    /** Null unless the service was restored paused, and has not been resumed. */
+    private @Nullable Long pausedAt;
+
     // The sums over all tables.
     private long byteCount;
     private long heapBytes;
@@ -61,7 +64,7 @@ public final class ServiceState {
     public record Position(String history, long index, long time) {}
 
     /** The number of a topic's latest change, and the index of its command. */
-    record Topic(long number, long changedAt) {
+    public record Topic(long number, long changedAt) {
         static final Topic UNUSED = new Topic(0, 0);
     }
 
@@ -82,7 +85,7 @@ public final class ServiceState {
      * @param isCompacted whether no member has those entries any more
      * @param handlersMayChangeFrom the index at which that was first so for the logged commands
      */
-    record LogState(long compactUpTo, boolean isCompacted, Optional<Long> handlersMayChangeFrom) {}
+    public record LogState(long compactUpTo, boolean isCompacted, Optional<Long> handlersMayChangeFrom) {}
 
     /** A state with the rows that the place has. */
     ServiceState(Definition definition, StateHeader header, TablePlace place) {
@@ -93,6 +96,7 @@ public final class ServiceState {
         migrating = header.migrating();
         log = header.log().orElse(null);
         replayedDigest = header.replayedDigest();
+        pausedAt = header.pausedAt().orElse(null);
         topics.putAll(header.topics());
         openTables(binding.definition());
     }
@@ -106,6 +110,7 @@ public final class ServiceState {
         migrating = other.migrating;
         log = other.log;
         replayedDigest = other.replayedDigest;
+        pausedAt = other.pausedAt;
         topics.putAll(other.topics);
         byteCount = other.byteCount;
         heapBytes = other.heapBytes;
@@ -125,7 +130,13 @@ public final class ServiceState {
 
     StateHeader header() {
         return new StateHeader(
-                binding.schema(), position, migrating, new TreeMap<>(topics), Optional.ofNullable(log), replayedDigest);
+                binding.schema(),
+                position,
+                migrating,
+                new TreeMap<>(topics),
+                Optional.ofNullable(log),
+                replayedDigest,
+                Optional.ofNullable(pausedAt));
     }
 
     /** The tables as they are now, by name. */
@@ -165,6 +176,19 @@ public final class ServiceState {
 
     void moveTo(Position next) {
         position = next;
+    }
+
+    boolean isPaused() {
+        return pausedAt != null;
+    }
+
+    void resume() {
+        pausedAt = null;
+    }
+
+    /** The rows whose expiry is at most this are gone. It stands still in a pause, while the log time goes on. */
+    long expiredUpTo() {
+        return pausedAt == null ? position.time() : pausedAt;
     }
 
     public Migrating migrating() {
@@ -322,6 +346,7 @@ public final class ServiceState {
     long nextExpiry(String table) {
         long stored = data(table).nextExpiry();
         if (stored == SortedRows.NEVER
+                || (isPaused() && !table.equals(OwnTables.LEASES.name()))
                 || (isMigrating() && table.equals(OwnTables.TIMERS.name()) && isMigratingAll())
                 || (table.equals(OwnTables.WRITTEN.name()) && WrittenRows.isKept(this))) {
             return SortedRows.NEVER;

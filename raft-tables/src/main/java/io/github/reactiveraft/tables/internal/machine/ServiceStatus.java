@@ -9,6 +9,7 @@ import io.github.reactiveraft.tables.internal.schema.OwnTables;
 import io.github.reactiveraft.tables.internal.schema.Schema;
 import io.github.reactiveraft.tables.internal.schema.TableDefinition;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -31,8 +32,9 @@ record ServiceStatus(ServiceState state, int version, Supplier<String> whyComman
             throw QueryRunner.unknown(
                     "consumer", consumer, state.definition().outboxes().keySet());
         }
-        boolean isLeased =
-                new StateView(state, true).get(OwnTables.LEASES, consumer).isPresent();
+        // In a pause, the workers wait as if another one had the lease.
+        boolean isLeased = state.isPaused()
+                || new StateView(state, true).get(OwnTables.LEASES, consumer).isPresent();
         return new BuiltIn.Backlog(
                 outbox.event().topic(),
                 state.position().index(),
@@ -110,9 +112,16 @@ record ServiceStatus(ServiceState state, int version, Supplier<String> whyComman
             figures.put("bytes events for " + name, bytes(outbox.table()));
         });
         figures.put("bytes timers", bytes(OwnTables.TIMERS));
-        figures.put("bytes idempotency keys", bytes(OwnTables.KEYS) + bytes(OwnTables.OUTCOMES));
+        figures.put(
+                "bytes idempotency keys",
+                Stream.of(OwnTables.KEYS, OwnTables.OUTCOMES, OwnTables.PINNED_KEYS, OwnTables.DELIVERED)
+                        .mapToLong(this::bytes)
+                        .sum());
         slow.ifPresent(run ->
                 figures.putAll(Map.of("slow " + run.name(), run.duration().toMillis(), "slow-at", run.logTime())));
+        if (state.isPaused()) {
+            figures.put("paused", 1L);
+        }
         if (state.definition().isHeld()) {
             figures.put("holds-upgrade", 1L);
         }
@@ -126,6 +135,11 @@ record ServiceStatus(ServiceState state, int version, Supplier<String> whyComman
     private List<String> warnings() {
         List<String> warnings =
                 new ArrayList<>(state.definition().sharding().tables().warnings());
+        if (state.isPaused()) {
+            warnings.add(
+                    "The service was restored paused, so no timers, expiry or consumers run. If it replaces the former cluster, add --resume; a copy would repeat what that has done since "
+                            + Instant.ofEpochMilli(state.expiredUpTo()));
+        }
         long quota = state.binding().schema().quota();
         if (Capacity.usedBytes(state) > quota - quota / 20) {
             warnings.add(

@@ -1,5 +1,6 @@
 package io.github.reactiveraft.tables.internal.machine;
 
+import io.github.reactiveraft.api.internal.ServiceBytes;
 import io.github.reactiveraft.tables.internal.json.Json;
 import io.github.reactiveraft.tables.internal.store.KeyRange;
 import io.github.reactiveraft.tables.internal.store.StoredRow;
@@ -17,9 +18,6 @@ import reactor.core.publisher.Mono;
  */
 final class SnapshotWriter {
 
-    /** The first bytes: "RTB" and the number of the format. */
-    static final int MAGIC = 0x52544201;
-
     static final byte HEADER = 'H';
     static final byte TABLE = 'T';
     static final byte ROW = 'R';
@@ -33,7 +31,7 @@ final class SnapshotWriter {
     static Flux<ByteBuffer> chunks(ServiceState state) {
         StateHeader header = state.header();
         return Flux.concat(
-                Mono.fromSupplier(() -> ByteBuffer.allocate(Integer.BYTES).putInt(0, MAGIC)),
+                Mono.fromSupplier(() -> ByteBuffer.allocate(Integer.BYTES).putInt(0, ServiceBytes.STATE)),
                 Mono.fromSupplier(() -> frame(HEADER, header.encode())),
                 Flux.fromIterable(state.tables().entrySet())
                         .filter(table -> table.getValue().size() > 0)

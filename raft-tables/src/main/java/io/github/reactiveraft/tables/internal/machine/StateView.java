@@ -95,7 +95,7 @@ public class StateView implements View {
     /** Expired rows are removed in portions, so a row may outlast its time. */
     final boolean isLive(StoredRow row) {
         state.touch();
-        return row.expiresAt() > state.position().time();
+        return row.expiresAt() > state.expiredUpTo();
     }
 
     /** The row of a key, even if it has expired. */
@@ -171,7 +171,7 @@ public class StateView implements View {
     public final long count(RowSource<?, ?> source, Range range) {
         Selection selection = select(source, range);
         TableData data = data(tableOf(source));
-        if (data.nextExpiry() <= state.position().time()) {
+        if (data.nextExpiry() <= state.expiredUpTo()) {
             return selection.rows().stream().filter(this::isLive).count();
         }
         if (selection.isWholeTable()) {

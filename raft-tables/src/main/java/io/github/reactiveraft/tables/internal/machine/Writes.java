@@ -38,6 +38,7 @@ final class Writes {
     private static final byte SCHEMA = 'S';
     private static final byte MIGRATING = 'M';
     private static final byte LOG_STATE = 'L';
+    private static final byte RESUME = 'U';
     private static final byte OUTCOME = 'O';
 
     private static final byte[] NO_TOPIC = {};
@@ -108,6 +109,10 @@ final class Writes {
 
     void log(ServiceState.LogState log) {
         put(LOG_STATE, log);
+    }
+
+    void resume() {
+        room(1).put(RESUME);
     }
 
     /** @param applyIndex gives the index at which so many bytes will be applied */
@@ -192,6 +197,7 @@ final class Writes {
             case SCHEMA -> state.bind(read(Schema.class, in));
             case MIGRATING -> state.migrating(read(ServiceState.Migrating.class, in));
             case LOG_STATE -> state.log(read(ServiceState.LogState.class, in));
+            case RESUME -> state.resume();
             default ->
                 throw new IllegalStateException(
                         "The log has a write of the unknown kind " + kind + ": upgrade this member's library");

@@ -61,6 +61,10 @@ public final class BuiltIn {
     @StoredAs("raft-drop")
     public record Drop(String element) implements Command<Boolean> {}
 
+    /** Ends the pause of a service that was restored paused. Answers false if there was none. */
+    @StoredAs("raft-admin-resume")
+    public record Resume() implements Command<Boolean> {}
+
     /** Takes the lease of a durable consumer and its first events; null if it has none, or if the lease is taken. */
     @StoredAs("raft-claim")
     public record Claim(String consumer) implements Command<Batch> {}

@@ -1,8 +1,8 @@
 package io.github.reactiveraft.tables.internal.schema;
 
 import io.github.reactiveraft.tables.internal.json.Elements;
+import io.github.reactiveraft.tables.internal.json.KeyLayout;
 import io.github.reactiveraft.tables.internal.json.Scope;
-import io.github.reactiveraft.tables.internal.json.StoredKeys;
 import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -238,7 +238,8 @@ public final class Binding {
             return own.topic() == null ? new byte[0] : own.keys().toJson(key);
         }
         Map<String, String> described = schema.stored();
-        return StoredKeys.toJson(Objects.requireNonNull(described.get("table " + table)), described, key);
+        return KeyLayout.of(Objects.requireNonNull(described.get("table " + table)), described)
+                .toJson(key);
     }
 
     /** For reading new commands: what is in force. */

@@ -250,7 +250,8 @@ public final class Definition {
                 : new ShardScope(sharding(), sharding().shardOf(request).orElse(ALL_SHARDS), true);
     }
 
-    public ShardScope scopeOfMigration() {
+    /** For work on any rows of this shard, as that of a migration or an import. */
+    public ShardScope scopeOfShard() {
         return new ShardScope(sharding(), shard, false);
     }
 

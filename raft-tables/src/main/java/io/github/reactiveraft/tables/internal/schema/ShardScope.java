@@ -31,10 +31,21 @@ public record ShardScope(Sharding sharding, int shard, boolean isKeyed) {
         return shard < 0 ? null : sharding.tables().keyOf(table.name());
     }
 
-    public void requireRow(TableDefinition table, Object key) {
+    /** Whether this is one of several shards, and any of them may have any row of the table. */
+    public boolean lacksKeyOf(TableDefinition table) {
+        return shard >= 0 && keyOf(table) == null;
+    }
+
+    /** The shard that a row belongs to; this one if any may have it. */
+    public int ownerOf(TableDefinition table, Object key) {
         RowShardKey shardKey = keyOf(table);
-        if (shardKey != null) {
-            requireOwn("a row of the table " + table.name(), shardKey.shardOf(key, sharding.count()));
+        return shardKey == null ? shard : shardKey.shardOf(key, sharding.count());
+    }
+
+    public void requireRow(TableDefinition table, Object key) {
+        int owner = ownerOf(table, key);
+        if (owner != shard) {
+            requireOwn("a row of the table " + table.name(), owner);
         }
     }
 

@@ -95,8 +95,8 @@ public final class TextFiles {
         return pasted.replaceAll("^" + PADDING + "|" + PADDING + "\\z", "");
     }
 
-    /** Without a mark, the zero bytes of the first character tell, as in RFC 4627 §3. */
-    private static Charset charset(byte[] content) {
+    /** By the first four bytes. Without a mark, the zero bytes of the first character tell, as in RFC 4627 §3. */
+    public static Charset charset(byte[] content) {
         String start = HexFormat.of().formatHex(content, 0, Math.min(4, content.length));
         if (start.matches("fffe0000|..000000")) {
             return Charset.forName("UTF-32LE");

@@ -81,7 +81,7 @@ class PackagesTest {
             .that()
             .resideInAPackage(SPI)
             .should()
-            .onlyDependOnClassesThat(allowed(REACTOR, "java..", JSPECIFY, FACADE, MODEL, SPI))
+            .onlyDependOnClassesThat(allowed(REACTOR, "java..", JSPECIFY, FACADE, MODEL, SPI, REASONS))
             .allowEmptyShould(true);
 
     @ArchTest

@@ -13,6 +13,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -101,8 +102,13 @@ public final class BackupFiles {
 
     /** Blocks. */
     public static Backup verify(Path file, BackupProgress progress) {
+        return read(file, chunk -> {}, progress);
+    }
+
+    /** Passes on the chunks of the snapshot, and verifies the file in the end. Blocks. */
+    public static Backup read(Path file, Consumer<ByteBuffer> chunks, BackupProgress progress) {
         try (InputStream content = Files.newInputStream(file)) {
-            return new BackupReader(file, content).read(Files.size(file), chunk -> {}, progress);
+            return new BackupReader(file, content).read(Files.size(file), chunks, progress);
         } catch (IOException e) {
             throw failed("Reading the backup " + file, e);
         }

@@ -8,6 +8,7 @@ import io.github.reactiveraft.api.model.EntryId;
 import io.github.reactiveraft.api.model.Era;
 import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.api.model.SnapshotMeta;
+import io.github.reactiveraft.api.spi.SnapshotWriter;
 import io.github.reactiveraft.core.backup.Backup;
 import io.github.reactiveraft.core.backup.BackupProgress;
 import io.github.reactiveraft.core.internal.backup.BackupHeader;
@@ -29,6 +30,7 @@ public final class BackupRestorer {
     private final Backup backup;
     private final NodeId node;
     private final Beginning beginning;
+    private boolean isPaused;
 
     /** What the new history does not take from the backup. */
     public record Beginning(ClusterId id, long index, long eraChance, Membership membership) {}
@@ -60,6 +62,12 @@ public final class BackupRestorer {
         return new BackupRestorer(backup, node, new Beginning(ClusterId.random(random), index, data, membership));
     }
 
+    /** Makes the restored service start paused, and returns this. */
+    public BackupRestorer paused() {
+        isPaused = true;
+        return this;
+    }
+
     /** Reads the backup's file, and returns the identity of the new cluster. Blocks. */
     public ClusterIdentity into(Disk disk, BackupProgress progress) {
         try (InputStream content = Files.newInputStream(backup.file())) {
@@ -85,7 +93,7 @@ public final class BackupRestorer {
                     owner,
                     identity,
                     firstSnapshot(reader.header()),
-                    writer -> copy(reader, new FirstSnapshotWriter(identity, writer, true), progress));
+                    writer -> copy(reader, identity, writer, progress));
             return identity;
         } catch (IOException e) {
             throw BackupFiles.failed("Restoring " + backup.file() + " into " + disk.locate(""), e);
@@ -99,6 +107,17 @@ public final class BackupRestorer {
                     backup.file(), "no term can follow " + header.last().term());
         }
         return new SnapshotMeta(new EntryId(term, beginning.index()), header.timestamp(), beginning.membership());
+    }
+
+    private void copy(BackupReader reader, ClusterIdentity identity, SnapshotWriter writer, BackupProgress progress)
+            throws IOException {
+        if (isPaused) {
+            PauseMark state = new PauseMark(backup.file(), writer);
+            copy(reader, FirstSnapshotWriter.ofPausedService(identity, writer, state), progress);
+            state.requireService();
+        } else {
+            copy(reader, new FirstSnapshotWriter(identity, writer, true), progress);
+        }
     }
 
     private void copy(BackupReader reader, FirstSnapshotWriter history, BackupProgress progress) throws IOException {

@@ -2,11 +2,13 @@ package io.github.reactiveraft.core.runtime.internal.history;
 
 import io.github.reactiveraft.api.ClusterIdentity;
 import io.github.reactiveraft.api.model.SnapshotMeta;
+import io.github.reactiveraft.api.session.LibraryFeature;
 import io.github.reactiveraft.api.spi.SnapshotWriter;
 import io.github.reactiveraft.core.replicated.SessionRemover;
 import io.github.reactiveraft.core.replicated.SnapshotHeaderCollector;
 import java.nio.ByteBuffer;
 import java.time.Instant;
+import java.util.function.Consumer;
 
 /**
  * Writes the first snapshot of a history that begins with the state of another one; see
@@ -30,6 +32,7 @@ public final class FirstSnapshotWriter {
     private final ClusterIdentity identity;
     private final SnapshotHeaderCollector start = new SnapshotHeaderCollector();
     private final SessionRemover sessions;
+    private final int leastVersion;
 
     /**
      * The caller finishes or discards the writer.
@@ -37,8 +40,25 @@ public final class FirstSnapshotWriter {
      * @param isBackup whether the state comes from a backup, for which another digest causes only a warning
      */
     public FirstSnapshotWriter(ClusterIdentity identity, SnapshotWriter writer, boolean isBackup) {
+        this(identity, new SessionRemover(writer::write, writer::write, isBackup), 1);
+    }
+
+    private FirstSnapshotWriter(ClusterIdentity identity, SessionRemover sessions, int leastVersion) {
         this.identity = identity;
-        this.sessions = new SessionRemover(writer::write, isBackup);
+        this.sessions = sessions;
+        this.leastVersion = leastVersion;
+    }
+
+    /**
+     * For the backup of a service that is to start paused. The command version keeps out the members that would run its
+     * timers and consumers all the same.
+     *
+     * @param state gets the state in place of the writer, and marks it as paused
+     */
+    public static FirstSnapshotWriter ofPausedService(
+            ClusterIdentity identity, SnapshotWriter writer, Consumer<ByteBuffer> state) {
+        return new FirstSnapshotWriter(
+                identity, new SessionRemover(writer::write, state, true), LibraryFeature.PAUSED_RESTORE.version());
     }
 
     /**
@@ -66,7 +86,7 @@ public final class FirstSnapshotWriter {
             if (!start.isFull()) {
                 return;
             }
-            sessions.accept(start.with(identity));
+            sessions.accept(start.with(identity, leastVersion));
         }
         sessions.accept(chunk);
     }
@@ -78,7 +98,7 @@ public final class FirstSnapshotWriter {
      */
     public void finish() {
         if (!start.isFull()) {
-            sessions.accept(start.with(identity));
+            sessions.accept(start.with(identity, leastVersion));
         }
         if (!sessions.finish()) {
             throw new IllegalArgumentException("The snapshot ends within its sessions");

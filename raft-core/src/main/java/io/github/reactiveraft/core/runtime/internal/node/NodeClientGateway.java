@@ -1,6 +1,5 @@
 package io.github.reactiveraft.core.runtime.internal.node;
 
-import io.github.reactiveraft.api.Erasure;
 import static reactor.core.publisher.Sinks.EmitFailureHandler.FAIL_FAST;
 
 import io.github.reactiveraft.api.Change;
@@ -8,6 +7,7 @@ import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.ClusterIdentity;
 import io.github.reactiveraft.api.CommandVersions;
 import io.github.reactiveraft.api.Diagnosis;
+import io.github.reactiveraft.api.Erasure;
 import io.github.reactiveraft.api.LeaderChange;
 import io.github.reactiveraft.api.MemberStatus;
 import io.github.reactiveraft.api.MemberStep;
@@ -70,6 +70,7 @@ public final class NodeClientGateway<C, Q, R> implements ClientGateway, MemberRe
     private final OptionalLong groupNumber;
     private final NodeMeters meters;
     private final HeapAccount heap;
+    private final boolean mayBeService;
     private final Sinks.Many<Membership> knownMembers = Sinks.many().replay().latest();
 
     NodeClientGateway(
@@ -100,6 +101,13 @@ public final class NodeClientGateway<C, Q, R> implements ClientGateway, MemberRe
         this.groupNumber = group.host().groupNumber();
         this.meters = meters;
         this.heap = group.heap();
+        this.mayBeService = machine.leaderExecution().isPresent();
+    }
+
+    /** The commands of other state machines may be any bytes. */
+    @Override
+    public boolean needsAdmin(Bytes command) {
+        return mayBeService && ClientGateway.super.needsAdmin(command);
     }
 
     StaleWatchGuard staleWatches() {

@@ -2,6 +2,7 @@ package io.github.reactiveraft.transport.rsocket.internal.server;
 
 import io.github.reactiveraft.api.RaftException.Denied;
 import io.github.reactiveraft.api.session.TopicRange;
+import io.github.reactiveraft.api.spi.ClientGateway;
 import io.github.reactiveraft.transport.rsocket.Authorizer;
 import io.github.reactiveraft.transport.rsocket.Authorizer.Access;
 import io.github.reactiveraft.transport.rsocket.internal.tls.Permissions;
@@ -14,9 +15,12 @@ final class ClientClaims {
     private ClientClaims() {}
 
     /** What must be allowed. Null for a batch, whose items are decided one by one, and for what every client needs. */
-    static Authorizer.@Nullable Request of(ClientRequest request, boolean isStream) {
+    static Authorizer.@Nullable Request of(ClientRequest request, boolean isStream, ClientGateway gateway) {
         return switch (request.operation()) {
-            case SUBMIT -> Authorizer.Request.ofCommand(request.data().buffer());
+            case SUBMIT ->
+                gateway.needsAdmin(request.data())
+                        ? Authorizer.Request.of(Access.ADMIN)
+                        : Authorizer.Request.ofCommand(request.data().buffer());
             case READ -> Authorizer.Request.ofQuery(request.data().buffer());
             case TOPIC -> Authorizer.Request.ofTopic(TopicRange.topicOf(request.topic()));
             case WATCH -> Authorizer.Request.ofAllChanges();

@@ -1,6 +1,5 @@
 package io.github.reactiveraft.transport.rsocket.internal.server;
 
-import io.github.reactiveraft.transport.rsocket.internal.wire.ErasureCodec;
 import io.github.reactiveraft.api.CommandVersions;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
@@ -19,6 +18,7 @@ import io.github.reactiveraft.transport.rsocket.internal.tls.Permissions;
 import io.github.reactiveraft.transport.rsocket.internal.wire.Batch;
 import io.github.reactiveraft.transport.rsocket.internal.wire.ClientErrors;
 import io.github.reactiveraft.transport.rsocket.internal.wire.ClientRequest;
+import io.github.reactiveraft.transport.rsocket.internal.wire.ErasureCodec;
 import io.github.reactiveraft.transport.rsocket.internal.wire.MembersTextCodec;
 import io.github.reactiveraft.transport.rsocket.internal.wire.TraceMetadata;
 import io.netty.buffer.ByteBuf;
@@ -161,7 +161,7 @@ final class ClientRequestHandler implements RSocket {
     }
 
     private Mono<Reply> single(ClientRequest request) {
-        ClientClaims.require(permissions, ClientClaims.of(request, false));
+        ClientClaims.require(permissions, ClientClaims.of(request, false, gateway));
         return switch (request.operation()) {
             case SESSION -> gateway.openSession().map(Reply::of);
             case SUBMIT ->
@@ -254,7 +254,8 @@ final class ClientRequestHandler implements RSocket {
     private @Nullable RaftException refusalOf(BatchItem item) {
         Denied denied = permissions.allowsAll()
                 ? null
-                : permissions.refusalOf(Objects.requireNonNull(ClientClaims.of(ClientRequest.of(item), false)));
+                : permissions.refusalOf(
+                        Objects.requireNonNull(ClientClaims.of(ClientRequest.of(item), false, gateway)));
         int length = item.payload().length();
         return denied == null && length > maxBytes
                 ? new RaftException.Rejected("Item of " + length + " bytes, at most " + maxBytes, null)

@@ -48,7 +48,7 @@ final class ClientStreams {
 
     Flux<Reply> stream(ClientRequest request) {
         // It is checked again for each item, so a stream ends when the right to it is withdrawn.
-        Authorizer.Request claim = ClientClaims.of(request, true);
+        Authorizer.Request claim = ClientClaims.of(request, true, gateway);
         ClientClaims.require(permissions, claim);
         return switch (request.operation()) {
             case WATCH ->

@@ -289,6 +289,9 @@ final class Repairs<C, Q, R> {
             BackupRestorer restore = isOnEveryMember
                     ? LegacyRestore.onEveryMember(backup, host.id(), members, now, now)
                     : BackupRestorer.onOneNode(backup, host.id(), members, now, site.random());
+            if (!isOnEveryMember && site.workload().canPause() && site.random().nextBoolean()) {
+                restore = restore.paused();
+            }
             CrashDisk disk = new CrashDisk();
             restore.into(disk, new ByteArrayInputStream(file), (done, all) -> {});
             host.configure(intent.voters());

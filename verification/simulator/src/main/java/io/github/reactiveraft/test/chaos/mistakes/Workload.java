@@ -34,6 +34,11 @@ public interface Workload<C, Q, R> {
     /** Checks at the end, when a majority is healthy, that nothing is stuck. It is repeated like a probe. */
     Mono<Void> finish(RaftClient<C, Q, R> client);
 
+    /** Whether it is a service, whose restores may start paused. Its {@link #finish} then has to resume it. */
+    default boolean canPause() {
+        return false;
+    }
+
     /** How many operations were checked. */
     int operationCount();
 

@@ -13,6 +13,9 @@ import io.github.reactiveraft.tables.Service;
 import io.github.reactiveraft.tables.ServiceClient;
 import io.github.reactiveraft.tables.ServiceMessage;
 import io.github.reactiveraft.tables.Table;
+import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
+import io.github.reactiveraft.tables.internal.protocol.Outcomes;
+import io.github.reactiveraft.tables.internal.protocol.Signature;
 import io.github.reactiveraft.test.sim.Simulation;
 import java.time.Duration;
 import java.util.HashSet;
@@ -125,9 +128,19 @@ final class NotesWorkload implements Workload<ServiceMessage, ServiceMessage, Se
             Flux<?> followed =
                     copies(notes).takeUntil(copy -> copy.values().stream().anyMatch(note -> note.id() == id));
             Flux<?> delivered = Flux.interval(Duration.ofMillis(200), timers).takeUntil(tick -> consumed.contains(id));
+            Mono<?> resumed = client.submit(Signature.message(new BuiltIn.Resume()))
+                    .doOnNext(outcome -> Outcomes.open(outcome, null));
             return Mono.when(
-                    notes.submit(new Write(id)), followed, Mono.firstWithSignal(delivered.then(), consume(notes)));
+                    resumed,
+                    notes.submit(new Write(id)),
+                    followed,
+                    Mono.firstWithSignal(delivered.then(), consume(notes)));
         });
+    }
+
+    @Override
+    public boolean canPause() {
+        return true;
     }
 
     @Override

@@ -1,0 +1,96 @@
+package io.github.reactiveraft.tables.internal.json;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** The types of a service as only its schema describes them, each by its name there. For any thread. */
+public final class StoredTypes {
+
+    private final Map<String, String> schema;
+    private final Set<String> retired;
+    private final Map<String, List<Field>> fields = new HashMap<>();
+
+    /**
+     * A field of a record.
+     *
+     * @param fallback the JSON that it has if it is missing; null if it is required
+     */
+    public record Field(String name, String type, @Nullable String fallback) {}
+
+    /** @param retired the names of former elements */
+    public StoredTypes(Map<String, String> schema, Set<String> retired) {
+        this.schema = schema;
+        this.retired = retired;
+        new TreeMap<>(schema).forEach((element, type) -> {
+            String owner = Elements.owner(element);
+            if (isRecord(owner) && !element.endsWith(Elements.DEFAULT)) {
+                fields.computeIfAbsent(owner, first -> new ArrayList<>())
+                        .add(new Field(
+                                element.substring(owner.length() + 1), type, schema.get(element + Elements.DEFAULT)));
+            }
+        });
+    }
+
+    public boolean isRecord(String type) {
+        return "record".equals(schema.get(type));
+    }
+
+    /** Whether its values are JSON objects or arrays. */
+    public boolean isStructured(String type) {
+        return isRecord(type) || "sealed".equals(schema.get(type)) || type.endsWith(">");
+    }
+
+    /** In the order of their names. */
+    public List<Field> fieldsOf(String record) {
+        return fields.getOrDefault(record, List.of());
+    }
+
+    /** Empty unless the type is an enum. */
+    public List<String> constantsOf(String type) {
+        return schema.keySet().stream()
+                .filter(element ->
+                        Elements.owner(element).equals(type) && Elements.CONSTANT.equals(schema.get(element)))
+                .map(element -> element.substring(type.length() + 1))
+                .toList();
+    }
+
+    /** Stored JSON as a handler reads it: with the defaults that it leaves out, and without retired fields. */
+    public byte[] complete(String type, byte[] json) {
+        if (json[0] != '{' && json[0] != '[') {
+            return json;
+        } else if (type.startsWith("Optional<")) {
+            return complete(argument(type, '<'), json);
+        } else if (type.endsWith(">")) {
+            String element = argument(type, type.startsWith("Map<") ? ',' : '<');
+            return isStructured(element) ? RawJson.withEach(json, value -> complete(element, value)) : json;
+        }
+        SortedMap<String, byte[]> stored = RawJson.fields(json);
+        if (!isRecord(type)) {
+            stored.replaceAll(this::complete);
+            return RawJson.object(stored);
+        }
+        if (!retired.isEmpty()) {
+            stored.keySet().removeIf(name -> retired.contains(type + "." + name));
+        }
+        for (Field field : fieldsOf(type)) {
+            byte[] value = stored.get(field.name());
+            if (value != null) {
+                stored.put(field.name(), complete(field.type(), value));
+            } else if (field.fallback() != null && !field.fallback().equals("null")) {
+                stored.put(field.name(), Json.utf8(field.fallback()));
+            }
+        }
+        return RawJson.object(stored);
+    }
+
+    /** The last type argument, which follows this character. The keys of a map have no arguments of their own. */
+    private static String argument(String type, char before) {
+        return type.substring(type.indexOf(before) + 1, type.length() - 1);
+    }
+}

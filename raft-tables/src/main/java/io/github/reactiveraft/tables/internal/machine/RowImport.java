@@ -1,0 +1,204 @@
+package io.github.reactiveraft.tables.internal.machine;
+
+import io.github.reactiveraft.tables.Refusal;
+import io.github.reactiveraft.tables.Table;
+import io.github.reactiveraft.tables.internal.json.Hashes;
+import io.github.reactiveraft.tables.internal.json.InvalidValueException;
+import io.github.reactiveraft.tables.internal.json.Json;
+import io.github.reactiveraft.tables.internal.json.JsonType;
+import io.github.reactiveraft.tables.internal.json.Scope;
+import io.github.reactiveraft.tables.internal.protocol.Import;
+import io.github.reactiveraft.tables.internal.protocol.Import.Result;
+import io.github.reactiveraft.tables.internal.protocol.Import.Verdict;
+import io.github.reactiveraft.tables.internal.protocol.JsonMessage;
+import io.github.reactiveraft.tables.internal.protocol.Outcomes;
+import io.github.reactiveraft.tables.internal.protocol.Signature;
+import io.github.reactiveraft.tables.internal.schema.ShardScope;
+import io.github.reactiveraft.tables.internal.schema.TableDefinition;
+import io.github.reactiveraft.tables.internal.store.SortedRows;
+import io.github.reactiveraft.tables.internal.store.StoredRow;
+import io.github.reactiveraft.tables.internal.store.TableData;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Executes an {@link Import} on the leader. Each row goes the way of a handler's {@code put}, with all its checks. */
+final class RowImport {
+
+    private final Draft draft;
+    private final ServiceState state;
+    private final HandlerRunner handlers;
+    private final Import request;
+    private final TableDefinition table;
+    private final ShardScope shard;
+    private Import.Growth growth;
+
+    /** Of the row whose transaction has run last. */
+    private Result latest = Result.of(Verdict.BAD);
+
+    private RowImport(Draft draft, HandlerRunner handlers, Import request, TableDefinition table) {
+        this.draft = draft;
+        this.state = draft.state;
+        this.handlers = handlers;
+        this.request = request;
+        this.table = table;
+        this.shard = state.definition().scopeOfShard();
+        this.growth = request.dryRun().orElse(Import.Growth.NONE);
+    }
+
+    static JsonMessage execute(Draft draft, HandlerRunner handlers, Import request) {
+        List<String> names = draft.state.definition().tables().stream()
+                .filter(table -> table.topic() != null && !draft.state.scope().hides(table.element()))
+                .map(TableDefinition::name)
+                .toList();
+        if (!names.contains(request.table())) {
+            return Outcomes.rejected(
+                    "The service has no table " + InvalidValueException.quoted(request.table()) + ", only " + names);
+        }
+        TableDefinition table = Objects.requireNonNull(draft.state.definition().table(request.table()));
+        return new RowImport(draft, handlers, request, table).execute();
+    }
+
+    private JsonMessage execute() {
+        if (!request.isForThisShard() && shard.lacksKeyOf(table)) {
+            return Outcomes.rejected(
+                    "The table " + table.name()
+                            + " has no shard key, so it is not known where its rows belong: declare one, or export and import each shard by itself, with --group");
+        }
+        List<Result> results = new ArrayList<>();
+        for (Import.Row row : request.rows()) {
+            HandlerRunner.Ended ended =
+                    handlers.attempt("import into " + table.name(), Json.utf8(row.key() + row.value()), () -> run(row));
+            if (ended.kind() == HandlerRunner.Kind.HELD_UP) {
+                return results.isEmpty() ? ended.outcome() : answer(results);
+            }
+            Result result = resultOf(ended);
+            results.add(result);
+            if (result.verdict() == Verdict.STOPPED) {
+                break;
+            }
+        }
+        return answer(results);
+    }
+
+    private JsonMessage answer(List<Result> results) {
+        Optional<Map<String, String>> schema =
+                request.rows().isEmpty() ? Optional.of(state.binding().schema().stored()) : Optional.empty();
+        return Outcomes.result(
+                Signature.of(Import.class).encodeResult(new Import.Answer(results, growth, schema), Scope.LENIENT));
+    }
+
+    private Result resultOf(HandlerRunner.Ended ended) {
+        if (ended.kind() == HandlerRunner.Kind.DONE) {
+            return latest;
+        }
+        RuntimeException cause = Objects.requireNonNull(ended.cause());
+        if (cause instanceof Refusal refusal
+                && refusal.reason(Refusal.Duplicate.class).isPresent()) {
+            String index = refusal.reason(Refusal.Duplicate.class).orElseThrow().index();
+            return Result.of(Verdict.BAD, "", "another row has the same values in the unique index " + index);
+        }
+        if (cause instanceof Refusal refusal && ended.kind() == HandlerRunner.Kind.FULL) {
+            return Result.of(Verdict.STOPPED, "", Capacity.describe(refusal));
+        }
+        String text = Objects.requireNonNullElse(cause.getMessage(), cause.toString());
+        return Result.of(ended.mustWait() ? Verdict.STOPPED : Verdict.BAD, "", text);
+    }
+
+    /** All code of the user runs in here: the constructors of the key and the value, and their accessors. */
+    private HandlerRunner.Ended run(Import.Row row) {
+        String part = "key";
+        JsonType type = table.keys().json();
+        try {
+            Object key = type.decode(Json.utf8(row.key()), state.scope());
+            int owner = shard.ownerOf(table, key);
+            if (owner != shard.shard()) {
+                return ended(new Result(Verdict.OTHER_SHARD, "", "", owner, Optional.empty()), null);
+            }
+            part = "value";
+            type = table.values();
+            return put(key, type.decode(Json.utf8(row.value()), state.scope()), row.expiresAt());
+        } catch (InvalidValueException invalid) {
+            String path = invalid.path().startsWith(type.name())
+                    ? invalid.path().substring(type.name().length())
+                    : "";
+            return ended(Result.of(Verdict.BAD, part + path, invalid.problem()), null);
+        }
+    }
+
+    private HandlerRunner.Ended put(Object key, Object value, Optional<Long> expiry) {
+        PendingTransaction transaction = handlers.begin(false);
+        transaction.capacity = draft.capacity;
+        StoredRow old = transaction.liveRow(table, key).orElse(null);
+        long expiresAt = expiry.orElse(old == null ? SortedRows.NEVER : old.expiresAt());
+        if (expiresAt <= state.expiredUpTo()) {
+            return ended(Result.of(Verdict.EXPIRED), null);
+        } else if (expiresAt != SortedRows.NEVER && expiresAt > PendingTransaction.LATEST.toEpochMilli()) {
+            return ended(
+                    Result.of(Verdict.BAD, "expiresAt", "it must not be after " + PendingTransaction.LATEST), null);
+        } else if (old != null && old.expiresAt() == expiresAt && hasValue(old, value)) {
+            return ended(Result.of(Verdict.UNCHANGED), null);
+        } else if (old != null && !request.overwrite()) {
+            return ended(Result.of(Verdict.EXISTS), null);
+        }
+        @SuppressWarnings("unchecked") // The key and the value were read with the table's own types.
+        Table<Object, Object> untyped = (Table<Object, Object>) table.table();
+        transaction.put(untyped, key, value, expiresAt);
+        Commit commit = new Commit(transaction);
+        Verdict verdict = old == null ? Verdict.INSERTED : Verdict.REPLACED;
+        return request.dryRun().isPresent()
+                ? tried(verdict, commit)
+                : ended(Result.of(verdict), commit).unless(draft.capacity.refusalOf(commit, null));
+    }
+
+    /** A stored row may have retired fields, or be one that this release cannot read and an import has to correct. */
+    private boolean hasValue(StoredRow row, Object value) {
+        byte[] json = table.values().encode(value, state.scope());
+        try {
+            return Arrays.equals(row.value(), json)
+                    || Arrays.equals(
+                            table.values()
+                                    .encode(
+                                            table.values()
+                                                    .decode(
+                                                            row.value(),
+                                                            state.binding().stored()),
+                                            state.scope()),
+                            json);
+        } catch (InvalidValueException unreadable) {
+            return false;
+        }
+    }
+
+    /** The state lacks the earlier rows of a dry run. So their growth is added here, and the caller compares them. */
+    private HandlerRunner.Ended tried(Verdict verdict, Commit commit) {
+        long bytes = commit.growth(any -> true, TableData::byteCount);
+        growth = new Import.Growth(
+                growth.bytes() + bytes, growth.heapBytes() + commit.growth(any -> true, TableData::heapBytes));
+        StoredRow row = Objects.requireNonNull(
+                ((PendingTransaction.Write) commit.effects().get(0)).row());
+        Map<String, Long> uniques = new TreeMap<>();
+        for (int i = 0; i < table.indexes().size(); i++) {
+            TableDefinition.IndexDefinition index = table.indexes().get(i);
+            byte[] entry = row.indexKeys()[i];
+            if (index.isUnique() && entry.length > 0 && !state.scope().hides(index.element())) {
+                byte[] fields =
+                        Json.concat(Json.utf8(index.name()), Arrays.copyOf(entry, entry.length - row.key().length));
+                uniques.put(index.name(), ByteBuffer.wrap(Hashes.sha256(fields)).getLong());
+            }
+        }
+        return ended(new Result(verdict, "", "", 0, Optional.of(uniques).filter(any -> !any.isEmpty())), null)
+                .unless(bytes > 0 ? draft.capacity.refusalOfGrowth(growth.bytes(), growth.heapBytes()) : null);
+    }
+
+    private HandlerRunner.Ended ended(Result result, @Nullable Commit commit) {
+        latest = result;
+        return HandlerRunner.Ended.done(HandlerRunner.NO_RESULT, commit);
+    }
+}
