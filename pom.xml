@@ -68,6 +68,7 @@
         <assertj.version>3.27.7</assertj.version>
         <blockhound.version>1.0.18.RELEASE</blockhound.version>
         <hdrhistogram.version>2.2.2</hdrhistogram.version>
+        <fastcsv.version>4.4.0</fastcsv.version>
         <jackson.version>3.3.1</jackson.version>
         <java-diff-utils.version>4.18</java-diff-utils.version>
         <jmh.version>1.37</jmh.version>

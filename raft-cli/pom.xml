@@ -37,6 +37,12 @@
             <groupId>io.projectreactor.netty</groupId>
             <artifactId>reactor-netty-http</artifactId>
         </dependency>
+        <!-- Reads and writes the CSV of 'raft table'. It has no dependencies of its own. -->
+        <dependency>
+            <groupId>de.siegmar</groupId>
+            <artifactId>fastcsv</artifactId>
+            <version>${fastcsv.version}</version>
+        </dependency>
         <!-- Errors are one line; the library logs nothing beside it. -->
         <dependency>
             <groupId>org.slf4j</groupId>
@@ -65,6 +71,9 @@
                             <excludes>
                                 <!-- Commands block their main thread and read the clock. -->
                                 <exclude>**/*Command.class</exclude>
+                                <!-- These do the work of such a command. -->
+                                <exclude>**/table/ImportRun.class</exclude>
+                                <exclude>**/table/LiveBackups.class</exclude>
                                 <!-- It reads the environment. -->
                                 <exclude>**/RaftApp.class</exclude>
                             </excludes>

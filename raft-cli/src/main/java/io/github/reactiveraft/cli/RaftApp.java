@@ -30,7 +30,7 @@ import io.github.reactiveraft.cli.save.VerifyBackupCommand;
 import io.github.reactiveraft.cli.service.CallCommand;
 import io.github.reactiveraft.cli.service.FailedCommand;
 import io.github.reactiveraft.cli.service.ServiceStatusCommand;
-import io.github.reactiveraft.cli.service.TableCommand;
+import io.github.reactiveraft.cli.table.TableCommand;
 import io.github.reactiveraft.cli.terminal.Terminal;
 import io.github.reactiveraft.cli.ui.UiCommand;
 import java.io.FileDescriptor;

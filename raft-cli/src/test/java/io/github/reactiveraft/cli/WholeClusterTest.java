@@ -66,7 +66,7 @@ class WholeClusterTest extends HostFixture {
      */
     private static final String OTHERS =
             "hosts (add|drain|cancel-drain|remove|pause|resume)|groups (create|delete|move|restart|restore|unsafe-replace)"
-                    + "|watch|call|table|table ls|holders|revoke|lock|ls|get|put|del|log|completion|ui";
+                    + "|watch|call|table|table (ls|export|import)|holders|revoke|lock|ls|get|put|del|log|completion|ui";
 
     private static Stream<String> commandsOf(CommandLine parent) {
         return parent.getSubcommands().values().stream()

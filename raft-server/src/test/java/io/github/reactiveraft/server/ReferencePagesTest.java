@@ -73,7 +73,7 @@ class ReferencePagesTest {
 
     private static void assertDescribed(CommandLine command) throws IOException {
         assertThat(Files.readString(REFERENCE.resolve("cli.md")))
-                .containsPattern("raft(-server| log| hosts| groups)? " + command.getCommandName() + "\\b");
+                .containsPattern("raft(-server| log| hosts| groups| table)? " + command.getCommandName() + "\\b");
         assertMentions("cli.md", options(command));
         for (CommandLine subcommand : command.getSubcommands().values()) {
             assertDescribed(subcommand);

@@ -46,6 +46,12 @@ final class FigureProblems {
                                     ? ". 'raft service" + option + "' shows what takes it"
                                     : " of each member"));
         }
+        if (group.runsService() && group.figures().containsKey("paused")) {
+            add.accept(
+                    ProblemCode.PAUSED,
+                    " was restored paused, so no timers, expiry or consumers run: unless it is a copy, see 'raft service"
+                            + option + "'");
+        }
         if (group.runsService() && group.figures().getOrDefault("failed", 0L) > 0) {
             add.accept(ProblemCode.FAILED_WORK, " has failed work: see 'raft failed" + option + "'");
         }

@@ -1,14 +1,17 @@
 package io.github.reactiveraft.cli.hosts;
 
 import io.github.reactiveraft.api.host.GroupStatus;
+import io.github.reactiveraft.cli.backup.WaitingWork;
 import io.github.reactiveraft.cli.connection.Hosts;
 import io.github.reactiveraft.core.Backups;
 import io.github.reactiveraft.core.backup.Backup;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -34,8 +37,15 @@ final class GroupsReplaceCommand extends HostClusterCommand {
     @Option(names = "--accept-data-loss", description = "Replace the group. Without it, the group is not changed.")
     private boolean isLossAccepted;
 
+    @Mixin
+    private PauseOption pause = new PauseOption();
+
     @Override
     int run(Hosts hosts) {
+        if (pause.isOn && file == null) {
+            throw new IllegalArgumentException("--paused needs a backup file");
+        }
+        pause.requireAllowed(() -> await(hosts.report()));
         GroupStatus group = hosts.placement().groups().get(name);
         if (group == null) {
             throw refused("There is no group or shard " + name + ": 'raft groups' lists them");
@@ -67,6 +77,7 @@ final class GroupsReplaceCommand extends HostClusterCommand {
         }
         tell(path + " is from the cluster " + backup.cluster() + ", and ends at index " + backup.index() + " of "
                 + backup.logTime());
+        tell(WaitingWork.describe(name, List.of(backup), pause.isOn, progress("Reading")));
         return backup;
     }
 
@@ -79,7 +90,7 @@ final class GroupsReplaceCommand extends HostClusterCommand {
                     "All commands of " + name + " that this copy lacks would be lost: add --accept-data-loss to go on");
         }
         if (backup != null) {
-            imports.unpack(name, backup, progress("Restoring"));
+            imports.unpack(name, backup, pause.isOn, progress("Restoring"));
         }
     }
 }

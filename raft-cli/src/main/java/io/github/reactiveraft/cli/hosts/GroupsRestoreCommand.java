@@ -9,6 +9,7 @@ import io.github.reactiveraft.api.host.internal.CatalogCodecs;
 import io.github.reactiveraft.api.session.Fields;
 import io.github.reactiveraft.api.session.LibraryFeature;
 import io.github.reactiveraft.cli.backup.BackupManifest;
+import io.github.reactiveraft.cli.backup.WaitingWork;
 import io.github.reactiveraft.cli.connection.ClusterReport;
 import io.github.reactiveraft.cli.connection.Hosts;
 import io.github.reactiveraft.cli.report.ExitCodes;
@@ -62,6 +63,9 @@ final class GroupsRestoreCommand extends HostClusterCommand {
     private @Nullable String kind;
 
     @Mixin
+    private PauseOption pause = new PauseOption();
+
+    @Mixin
     private ReplicaOptions replicas = new ReplicaOptions();
 
     /** A group to create, with a verified backup for each shard. */
@@ -77,6 +81,13 @@ final class GroupsRestoreCommand extends HostClusterCommand {
             for (Wanted wanted : all) {
                 requireNoOtherGroup(hosts, imports, wanted);
             }
+            pause.requireAllowed(() -> await(hosts.report()));
+            List<String> outlooks = all.stream()
+                    .filter(wanted -> hosts.groups(wanted.spec().name()).isEmpty())
+                    .map(wanted -> WaitingWork.describe(
+                            wanted.spec().name(), wanted.backups(), pause.isOn, progress("Reading")))
+                    .toList();
+            outlooks.forEach(this::tell);
             for (Wanted wanted : all) {
                 restore(hosts, imports, wanted);
             }
@@ -217,7 +228,11 @@ final class GroupsRestoreCommand extends HostClusterCommand {
         }
         List<String> groups = spec.groupNames();
         for (int shard = 0; shard < groups.size(); shard++) {
-            imports.unpack(groups.get(shard), wanted.backups().get(shard), progress("Restoring " + groups.get(shard)));
+            imports.unpack(
+                    groups.get(shard),
+                    wanted.backups().get(shard),
+                    pause.isOn,
+                    progress("Restoring " + groups.get(shard)));
         }
         tell("Waiting until " + imports.host() + " has copied " + spec.name() + " to its replicas");
         GroupImport creation = new GroupImport(hosts, imports, source, Mono::block);
@@ -236,5 +251,8 @@ final class GroupsRestoreCommand extends HostClusterCommand {
                 new Skipped(name),
                 name
                         + " was restored from this backup before, and keeps its changes since then. To go back, delete it first");
+        if (pause.isOn) {
+            tell("--paused does not change " + name + ": see 'raft service --group " + name + "'");
+        }
     }
 }

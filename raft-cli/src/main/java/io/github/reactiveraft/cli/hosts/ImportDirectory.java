@@ -94,7 +94,7 @@ final class ImportDirectory implements Closeable {
     }
 
     /** Replaces what an earlier restore has left, whose indexes may no longer be above those that clients have seen. */
-    void unpack(String group, Backup backup, BackupProgress progress) throws IOException {
+    void unpack(String group, Backup backup, boolean isPaused, BackupProgress progress) throws IOException {
         String partial = group + ".partial";
         Path whole = directory.resolve(group);
         delete(partial);
@@ -108,12 +108,11 @@ final class ImportDirectory implements Closeable {
             disk.rename(group, partial);
             delete(partial);
         }
-        ClusterIdentity restored = Backups.restore(
-                backup.forCluster(owner.cluster(), group),
-                host(),
-                Members.of(owner.node()),
-                directory.resolve(partial),
-                progress);
+        Backup renamed = backup.forCluster(owner.cluster(), group);
+        Members alone = Members.of(owner.node());
+        ClusterIdentity restored = isPaused
+                ? Backups.restorePaused(renamed, host(), alone, directory.resolve(partial), progress)
+                : Backups.restore(renamed, host(), alone, directory.resolve(partial), progress);
         ByteBuffer receipt = StandardCharsets.UTF_8.encode(backup.checksum() + "\n" + restored.id() + "\n");
         AtomicFile.create(disk, group + RECEIPT, receipt, receipt.remaining());
         disk.forceDirectory("");

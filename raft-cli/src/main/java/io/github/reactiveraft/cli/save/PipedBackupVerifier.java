@@ -16,7 +16,7 @@ import java.util.Enumeration;
 import java.util.Iterator;
 
 /** Verifies a backup that passes through a pipe, so that it needs no file. */
-final class PipedBackupVerifier {
+public final class PipedBackupVerifier {
 
     private PipedBackupVerifier() {}
 
@@ -39,7 +39,7 @@ final class PipedBackupVerifier {
 
     /** The chunks as one stream, which throws what the iterator throws. */
     @SuppressWarnings("JdkObsolete") // SequenceInputStream takes nothing newer.
-    static InputStream joined(Iterator<ByteBuffer> chunks) {
+    public static InputStream joined(Iterator<ByteBuffer> chunks) {
         return new SequenceInputStream(new Enumeration<>() {
             @Override
             public boolean hasMoreElements() {

@@ -18,7 +18,7 @@ import tools.jackson.core.json.JsonFactory;
  * A JSON value as it was written. Its parts are cut out and never converted, so that numbers keep all their digits.
  * Methods throw {@link IllegalArgumentException} if the value is malformed or of another kind.
  */
-record JsonText(String text) {
+public record JsonText(String text) {
 
     /** The service has its own limits, and words their violations better. */
     private static final JsonFactory FACTORY = JsonFactory.builder()
@@ -28,25 +28,25 @@ record JsonText(String text) {
             .build();
 
     /** The fields of an object, in their order. */
-    Map<String, JsonText> fields() {
+    public Map<String, JsonText> fields() {
         Map<String, JsonText> fields = new LinkedHashMap<>();
         forEachPart(JsonToken.START_OBJECT, "an object, as in {\"name\": 1}", fields::put);
         return fields;
     }
 
-    JsonText field(String name) {
+    public JsonText field(String name) {
         return Optional.ofNullable(fields().get(name))
                 .orElseThrow(() -> new IllegalArgumentException("The JSON has no field '" + name + "'"));
     }
 
-    List<JsonText> elements() {
+    public List<JsonText> elements() {
         List<JsonText> elements = new ArrayList<>();
         forEachPart(JsonToken.START_ARRAY, "an array, as in [1, 2]", (none, element) -> elements.add(element));
         return elements;
     }
 
     /** The content of a string, or the text of another scalar. */
-    String string() {
+    public String string() {
         try (JsonParser in = FACTORY.createParser(ObjectReadContext.empty(), text)) {
             in.nextToken();
             return in.getString();

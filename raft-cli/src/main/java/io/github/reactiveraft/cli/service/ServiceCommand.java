@@ -3,10 +3,12 @@ package io.github.reactiveraft.cli.service;
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.host.HostAdmin;
+import io.github.reactiveraft.api.host.HostClient;
 import io.github.reactiveraft.api.internal.FailureReason;
 import io.github.reactiveraft.api.session.SharedSchedulers;
 import io.github.reactiveraft.cli.connection.ClusterReport;
 import io.github.reactiveraft.cli.connection.ConnectedCommand;
+import io.github.reactiveraft.cli.connection.Hosts;
 import io.github.reactiveraft.cli.json.Json;
 import io.github.reactiveraft.cli.report.ExitCodes;
 import io.github.reactiveraft.tables.ServiceMessage;
@@ -15,6 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
@@ -22,7 +25,7 @@ import reactor.core.publisher.Mono;
 import tools.jackson.databind.util.RawValue;
 
 /** Works with a running service, by the JSON protocol of docs/reference/protocol.md. */
-abstract class ServiceCommand extends ConnectedCommand {
+public abstract class ServiceCommand extends ConnectedCommand {
 
     private static final ServiceMessage STATUS = ServiceMessage.of("{\"raft-status\":{}}");
 
@@ -32,13 +35,13 @@ abstract class ServiceCommand extends ConnectedCommand {
     private boolean mayLackOne;
 
     /** Does the work, and returns the exit code. */
-    interface Work {
+    public interface Work {
         /** The status is the result of {@code raft-status}. */
         int run(RaftClient<ServiceMessage, ServiceMessage, ServiceMessage> client, JsonText status);
     }
 
     /** Asks for the status first, so that no command goes to another state machine that would accept its bytes. */
-    final int withService(Work work) {
+    protected final int withService(Work work) {
         return withService(group(), work);
     }
 
@@ -63,6 +66,24 @@ abstract class ServiceCommand extends ConnectedCommand {
             return work.applyAsInt(group);
         });
         return Math.max(exitCode, mayLackOne ? ExitCodes.REFUSED : ExitCodes.DONE);
+    }
+
+    /** Works with all shards of the name in --group at once, in their order, or else with that one group. */
+    protected final int withShards(
+            ToIntFunction<List<RaftClient<ServiceMessage, ServiceMessage, ServiceMessage>>> work) {
+        List<String> names = shardsOfGroup();
+        if (names.isEmpty()) {
+            return withService((client, status) -> work.applyAsInt(List.of(client)));
+        }
+        Function<Hosts, Integer> withClients = hosts -> {
+            HostClient connection = pinned(hosts).client();
+            List<RaftClient<ServiceMessage, ServiceMessage, ServiceMessage>> clients = names.stream()
+                    .map(name -> connection.group(name, ServiceMessage.codecs()))
+                    .toList();
+            clients.forEach(ServiceCommand::status);
+            return work.applyAsInt(clients);
+        };
+        return onHosts(withClients, failure -> false).orElseThrow();
     }
 
     /** Adds the group to a JSON object, if the output has several. */
@@ -127,7 +148,7 @@ abstract class ServiceCommand extends ConnectedCommand {
      *
      * @param request is asked for each attempt, because a session would repeat the outcome of the same command
      */
-    final Map.Entry<String, JsonText> send(Supplier<Mono<ServiceMessage>> request) {
+    protected final Map.Entry<String, JsonText> send(Supplier<Mono<ServiceMessage>> request) {
         Map.Entry<String, JsonText> outcome = outcome(await(request.get()));
         for (long left = timeout().dividedBy(PAUSE);
                 left > 0 && outcome.getKey().equals("unavailable");
@@ -143,7 +164,7 @@ abstract class ServiceCommand extends ConnectedCommand {
     }
 
     /** The result, or the exception for an outcome in which no handler has run. */
-    static JsonText result(Map.Entry<String, JsonText> outcome) {
+    protected static JsonText result(Map.Entry<String, JsonText> outcome) {
         JsonText value = outcome.getValue();
         return switch (outcome.getKey()) {
             case "result" -> value;

@@ -7,6 +7,8 @@ import io.github.reactiveraft.cli.report.ExitCodes;
 import io.github.reactiveraft.cli.report.TextTable;
 import io.github.reactiveraft.cli.terminal.DisplayFormat;
 import io.github.reactiveraft.tables.ServiceMessage;
+import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
+import io.github.reactiveraft.tables.internal.protocol.Signature;
 import io.github.reactiveraft.transport.rsocket.internal.PrintableText;
 import java.util.List;
 import java.util.Locale;
@@ -35,17 +37,28 @@ public final class ServiceStatusCommand extends ServiceCommand {
                     "First delete for good what is kept for a release that was rolled back: 'table NAME', 'consumer NAME', or the timers of 'command NAME'.")
     private @Nullable String dropped;
 
+    @Option(
+            names = "--resume",
+            description =
+                    "First let the timers, expiry and consumers of a service run that was restored with --paused.")
+    private boolean isResumeWanted;
+
     private record Element(String element, String description) {}
 
     @Override
     protected int run() {
         ToIntFunction<String> work = group -> {
             int exitCode = dropped == null ? ExitCodes.DONE : drop(group, dropped);
+            if (isResumeWanted) {
+                resume(group);
+            }
             show(group);
             return exitCode;
         };
-        // Nothing is deleted from a group that was not named.
-        return dropped == null || isGroupGiven() ? withServices(work) : withOneGroup(main -> work.applyAsInt(group()));
+        // Nothing is changed in a group that was not named.
+        return (dropped == null && !isResumeWanted) || isGroupGiven()
+                ? withServices(work)
+                : withOneGroup(main -> work.applyAsInt(group()));
     }
 
     private int drop(String group, String element) {
@@ -60,6 +73,17 @@ public final class ServiceStatusCommand extends ServiceCommand {
                 }
             } while (!result(outcome).text().equals("true"));
             tell(PrintableText.of("Dropped " + element));
+            return ExitCodes.DONE;
+        });
+    }
+
+    private void resume(String group) {
+        withService(group, (client, status) -> {
+            JsonText wasPaused = result(send(() -> client.submit(Signature.message(new BuiltIn.Resume()))));
+            tell(
+                    wasPaused.text().equals("true")
+                            ? "Resumed: timers, expiry and consumers run now"
+                            : "It is not paused");
             return ExitCodes.DONE;
         });
     }

@@ -16,6 +16,10 @@ final class FailureTrackingOutput extends OutputStream {
         this.target = target;
     }
 
+    boolean hasFailed() {
+        return failure != null;
+    }
+
     /** Why a file lacks some of the output. The reader of a pipe may leave when it has enough, so that is no loss. */
     Optional<IOException> loss() {
         return Optional.ofNullable(failure).filter(any -> isFile());

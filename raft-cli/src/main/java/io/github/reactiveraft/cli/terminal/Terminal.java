@@ -32,6 +32,11 @@ public abstract class Terminal {
         return out;
     }
 
+    /** Whether a write to {@link #out} has thrown. */
+    public final boolean hasOutputFailed() {
+        return out.hasFailed();
+    }
+
     /** Why some of the output could not be written. */
     protected final Optional<IOException> outputLoss() {
         return out.loss();

@@ -3,10 +3,12 @@ package io.github.reactiveraft.cli.report;
 import io.github.reactiveraft.api.ClusterIdentity;
 import io.github.reactiveraft.api.Members;
 import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.cli.backup.WaitingWork;
 import io.github.reactiveraft.cli.json.ClusterIdFields;
 import io.github.reactiveraft.cli.node.MemberListParser;
 import io.github.reactiveraft.core.Backups;
 import io.github.reactiveraft.core.backup.Backup;
+import io.github.reactiveraft.core.backup.BackupProgress;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -58,6 +60,11 @@ public final class RestoreCommand extends ReportingCommand {
             description = "The new cluster's name (default: that of the old one).")
     private @Nullable String cluster;
 
+    @Option(
+            names = "--paused",
+            description = "For a service: run no timers, expiry or consumers until 'raft service --resume'.")
+    private boolean isPaused;
+
     private record Restored(
             String cluster,
             String node,
@@ -72,6 +79,9 @@ public final class RestoreCommand extends ReportingCommand {
         if (moment != null && members.length == 0) {
             throw new IllegalArgumentException("--moment needs --members. To restore on one node, leave out --moment");
         }
+        if (moment != null && isPaused) {
+            throw new IllegalArgumentException("--paused restores on one node: leave out --moment");
+        }
         if (file.equals(PIPE)) {
             throw new IllegalArgumentException("A restore reads the backup twice, so it needs a file: save it first");
         }
@@ -82,9 +92,8 @@ public final class RestoreCommand extends ReportingCommand {
             tell(file + " ends at index " + saved.index() + " of " + saved.logTime() + ". " + PrintedBackup.LOCAL);
         }
         Backup backup = saved.forCluster(Objects.requireNonNullElse(cluster, saved.cluster()), saved.group());
-        ClusterIdentity identity = moment == null
-                ? Backups.restore(backup, self, voters, data, progress("Restoring"))
-                : Backups.restore(backup, moment, self, voters, data, progress("Restoring"));
+        tell(WaitingWork.describe(saved.cluster(), List.of(saved), isPaused, progress("Reading")));
+        ClusterIdentity identity = restore(backup, self, voters, progress("Restoring"));
         print(
                 new Restored(
                         backup.cluster(),
@@ -95,6 +104,15 @@ public final class RestoreCommand extends ReportingCommand {
                 data + " is ready for " + node + " of cluster " + backup.cluster() + ": " + nextStep(self, voters)
                         + ". The cluster id is " + identity);
         return ExitCodes.DONE;
+    }
+
+    private ClusterIdentity restore(Backup backup, NodeId self, Members voters, BackupProgress progress) {
+        if (moment != null) {
+            return Backups.restore(backup, moment, self, voters, data, progress);
+        }
+        return isPaused
+                ? Backups.restorePaused(backup, self, voters, data, progress)
+                : Backups.restore(backup, self, voters, data, progress);
     }
 
     private String nextStep(NodeId self, Members voters) {

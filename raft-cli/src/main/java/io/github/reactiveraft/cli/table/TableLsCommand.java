@@ -1,15 +1,22 @@
-package io.github.reactiveraft.cli.service;
+package io.github.reactiveraft.cli.table;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.cli.json.Json;
 import io.github.reactiveraft.cli.report.ExitCodes;
 import io.github.reactiveraft.cli.report.TextTable;
+import io.github.reactiveraft.cli.service.JsonText;
+import io.github.reactiveraft.cli.service.ServiceCommand;
 import io.github.reactiveraft.cli.terminal.ExactText;
 import io.github.reactiveraft.tables.ServiceMessage;
 import io.github.reactiveraft.transport.rsocket.internal.PrintableText;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -71,8 +78,9 @@ final class TableLsCommand extends ServiceCommand {
         }
         // A service also reads numbers and booleans from strings.
         JsonText start = new JsonText(prefix == null ? Json.line(parts) : prefix);
-        boolean hasPrefix = !start.elements().isEmpty();
-        return withService((client, status) -> listRows(client, name, start, hasPrefix));
+        // Malformed JSON is reported before anything is sent.
+        start.elements();
+        return withService((client, status) -> listRows(client, name, start, completion(name, status)));
     }
 
     private int listTables(JsonText status) {
@@ -91,11 +99,22 @@ final class TableLsCommand extends ServiceCommand {
         return ExitCodes.DONE;
     }
 
+    /** The status does not describe a table that is not in force yet, so its rows stay as they are stored. */
+    private static UnaryOperator<String> completion(String name, JsonText status) {
+        Map<String, String> schema = new HashMap<>();
+        status.field("schema").fields().forEach((element, text) -> schema.put(element, text.string()));
+        if (!schema.containsKey("table " + name)) {
+            return UnaryOperator.identity();
+        }
+        TableShape shape = TableShape.of(name, schema, Set.of());
+        return stored -> new String(shape.complete(stored.getBytes(UTF_8)), UTF_8);
+    }
+
     private int listRows(
             RaftClient<ServiceMessage, ServiceMessage, ServiceMessage> client,
             String name,
             JsonText start,
-            boolean hasPrefix) {
+            UnaryOperator<String> withDefaults) {
         long most = limit == null ? Long.MAX_VALUE : limit;
         long count = 0;
         String next = from;
@@ -103,10 +122,11 @@ final class TableLsCommand extends ServiceCommand {
             GetRows query = new GetRows(name, start.text(), next, Math.min(PAGE_ROWS, most - count));
             JsonText page = result(send(() -> client.read(ServiceMessage.of(Json.line(Map.of("raft-rows", query))))));
             for (JsonText row : page.field("rows").elements()) {
+                String key = row.field("key").text();
+                String value = withDefaults.apply(row.field("value").text());
                 print(
-                        new RawValue(row.text()),
-                        PrintableText.of(row.field("key").text() + " "
-                                + row.field("value").text()));
+                        new RawValue("{\"key\":" + key + ",\"value\":" + value + "}"),
+                        PrintableText.of(key + " " + value));
                 count++;
             }
             JsonText cursor = page.fields().get("next");
@@ -114,7 +134,7 @@ final class TableLsCommand extends ServiceCommand {
         } while (next != null && count < most && !isOutputClosed());
         if (count == 0) {
             tell("The table " + name + " has no "
-                    + (hasPrefix ? "rows whose first parts equal " + start.text() : "such rows"));
+                    + (start.elements().isEmpty() ? "such rows" : "rows whose first parts equal " + start.text()));
         } else if (next != null && count == most) {
             tell("More rows follow: repeat the command with --from " + next);
         }

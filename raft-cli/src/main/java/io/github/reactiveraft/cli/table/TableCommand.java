@@ -1,11 +1,11 @@
-package io.github.reactiveraft.cli.service;
+package io.github.reactiveraft.cli.table;
 
 import picocli.CommandLine.Command;
 
 /** The parent of the commands for a service's tables; does nothing by itself. */
 @Command(
         name = "table",
-        description = "Looks into the tables of a service.",
+        description = "Lists, exports and imports the rows of a service.",
         synopsisSubcommandLabel = "COMMAND",
-        subcommands = TableLsCommand.class)
+        subcommands = {TableLsCommand.class, TableExportCommand.class, TableImportCommand.class})
 public final class TableCommand {}

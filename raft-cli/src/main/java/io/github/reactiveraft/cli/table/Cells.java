@@ -1,0 +1,132 @@
+package io.github.reactiveraft.cli.table;
+
+import io.github.reactiveraft.cli.service.JsonText;
+import io.github.reactiveraft.tables.internal.json.InvalidValueException;
+import io.github.reactiveraft.tables.internal.json.StoredTypes;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.io.JsonStringEncoder;
+
+/**
+ * Turns the cells of a CSV file into JSON, by the types of their columns. It only settles what a cell means; the
+ * service checks the value. Its methods throw {@link IllegalArgumentException}.
+ */
+final class Cells {
+
+    private static final Set<String> WHOLE_NUMBERS = Set.of("byte", "short", "int", "long", "BigInteger");
+    private static final Set<String> FRACTIONS = Set.of("float", "double", "BigDecimal");
+    private static final Set<String> TEXTS = Set.of("String", "char");
+    private static final Set<String> TRUE = Set.of("true", "t", "yes", "y", "1");
+    private static final Set<String> FALSE = Set.of("false", "f", "no", "n", "0");
+
+    private final StoredTypes types;
+    private final Numbers numbers;
+    private final Times times;
+    private final FileOptions.@Nullable Apostrophes apostrophes;
+    private final Map<String, List<String>> constants = new HashMap<>();
+
+    /** @param isExported whether the file has come from an export, whose apostrophes and decimal points are known */
+    Cells(StoredTypes types, FileOptions options, boolean isExported, boolean hasCommas) {
+        this.types = types;
+        this.numbers = new Numbers(options.decimalSeparator, hasCommas);
+        this.times = new Times(options.dateFormats, options.timeZone);
+        this.apostrophes =
+                options.apostrophes == null && isExported ? FileOptions.Apostrophes.remove : options.apostrophes;
+    }
+
+    /** Null if the cell is empty, so that the field is missing. */
+    @Nullable
+    String toJson(Column column, String cell) {
+        String type = column.type();
+        boolean mayBeEmpty = column.isRequired() && column.part() == Column.Part.VALUE;
+        if (TEXTS.contains(type)) {
+            return cell.isEmpty() && !mayBeEmpty ? null : quoted(text(cell));
+        }
+        String stripped = stripped(cell);
+        if (stripped.isEmpty() && !(mayBeEmpty && (type.equals("bytes") || type.equals("URI")))) {
+            return null;
+        } else if (types.isStructured(type)) {
+            return checkedJson(stripped);
+        }
+        // Only a URI can begin with an apostrophe of its own.
+        boolean isGuarded = type.equals("URI") ? SpreadsheetText.isGuarded(stripped) : stripped.startsWith("'");
+        return quoted(scalar(type, isGuarded ? stripped.substring(1) : stripped));
+    }
+
+    /** In milliseconds, rounded up. */
+    long expiry(String cell) {
+        Instant expiry = Instant.parse(times.read(stripped(cell), "Instant"));
+        try {
+            return expiry.plusNanos(999_999).toEpochMilli();
+        } catch (ArithmeticException | DateTimeException tooFar) {
+            throw new IllegalArgumentException(InvalidValueException.quoted(cell) + " is too far from today", tooFar);
+        }
+    }
+
+    private String text(String cell) {
+        if (!SpreadsheetText.isGuarded(cell) || apostrophes == FileOptions.Apostrophes.keep) {
+            return cell;
+        } else if (apostrophes == null) {
+            throw new IllegalArgumentException("the apostrophe in " + InvalidValueException.quoted(cell)
+                    + " may only be there for spreadsheets: add --apostrophes remove, or --apostrophes keep");
+        }
+        return cell.substring(1);
+    }
+
+    private String scalar(String type, String text) {
+        List<String> names = constants.computeIfAbsent(type, types::constantsOf);
+        if (!names.isEmpty()) {
+            List<String> alike = names.stream().filter(text::equalsIgnoreCase).toList();
+            return alike.size() == 1 ? alike.get(0) : text;
+        } else if (WHOLE_NUMBERS.contains(type) || FRACTIONS.contains(type)) {
+            return numbers.read(text, WHOLE_NUMBERS.contains(type));
+        } else if (type.equals("boolean")) {
+            String word = text.toLowerCase(Locale.ROOT);
+            return TRUE.contains(word) || FALSE.contains(word) ? String.valueOf(TRUE.contains(word)) : text;
+        }
+        return Times.TYPES.contains(type) ? times.read(text, type) : text;
+    }
+
+    /** Without the spaces around it, also those that do not break. */
+    static String stripped(String cell) {
+        int start = 0;
+        int end = cell.length();
+        while (start < end && isSpace(cell.charAt(start))) {
+            start++;
+        }
+        while (start < end && isSpace(cell.charAt(end - 1))) {
+            end--;
+        }
+        return cell.substring(start, end);
+    }
+
+    private static boolean isSpace(char character) {
+        return Character.isWhitespace(character) || Character.isSpaceChar(character);
+    }
+
+    /** The text as a JSON string. */
+    static String quoted(String text) {
+        StringBuilder json = new StringBuilder(text.length() + 2).append('"');
+        JsonStringEncoder.getInstance().quoteAsString(text, json);
+        return json.append('"').toString();
+    }
+
+    /** Returns the text if it is exactly one JSON object or array, and so cannot reach into the fields around it. */
+    static String checkedJson(String text) {
+        if (text.startsWith("[")) {
+            new JsonText(text).elements();
+        } else if (text.startsWith("{")) {
+            new JsonText(text).fields();
+        } else {
+            throw new IllegalArgumentException(InvalidValueException.quoted(text)
+                    + " is no JSON: write a list as [\"a\",\"b\"], and a record or a map as {\"a\":1}");
+        }
+        return text;
+    }
+}

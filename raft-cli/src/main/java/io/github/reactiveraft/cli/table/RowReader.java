@@ -1,0 +1,21 @@
+package io.github.reactiveraft.cli.table;
+
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the rows of a file in one format. */
+interface RowReader {
+
+    /**
+     * The next row, which may be a bad one; null at the end.
+     *
+     * @throws IllegalArgumentException if the rest of the file cannot be read
+     */
+    @Nullable
+    FileRow next() throws IOException;
+
+    /** What the file calls a field that the service names by its path, such as {@code value.price}. */
+    default String nameOf(String path) {
+        return path;
+    }
+}

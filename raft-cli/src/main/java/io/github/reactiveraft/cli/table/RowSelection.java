@@ -1,0 +1,98 @@
+package io.github.reactiveraft.cli.table;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.github.reactiveraft.tables.internal.json.KeyLayout;
+import io.github.reactiveraft.tables.internal.machine.SnapshotFrames;
+import io.github.reactiveraft.tables.internal.machine.StateHeader;
+import io.github.reactiveraft.tables.internal.store.KeyRange;
+import io.github.reactiveraft.tables.internal.store.SortedRows;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Passes the rows of a table, or of a range of it, from the states of shards to a writer. */
+final class RowSelection implements SnapshotFrames.Listener {
+
+    private final String name;
+    private final Range range;
+    private final RowWriter writer;
+    private final Set<String> migrations = new LinkedHashSet<>();
+    private @Nullable TableShape table;
+    private KeyRange keys = KeyRange.ALL;
+    private long expiredUpTo;
+    private long rowCount;
+    private long time;
+    private String shard = "";
+
+    /** Each list has the first parts of a key, as an operator types them. */
+    record Range(List<String> prefix, List<String> from, List<String> before) {}
+
+    RowSelection(String name, Range range, RowWriter writer) {
+        this.name = name;
+        this.range = range;
+        this.writer = writer;
+    }
+
+    @Override
+    public void onHeader(StateHeader header) {
+        Map<String, String> schema = header.schema().stored();
+        TableShape shape = TableShape.of(name, schema, header.schema().retired());
+        table = shape;
+        keys = KeyRange.ALL.withPrefix(bytes(shape.keys(), range.prefix())).from(bytes(shape.keys(), range.from()));
+        keys = range.before().isEmpty() ? keys : keys.before(bytes(shape.keys(), range.before()));
+        expiredUpTo = header.expiredUpTo();
+        time = Math.max(time, header.position().time());
+        shard = schema.getOrDefault("raft-shard", "all");
+        migrations.addAll(header.migrating().names());
+        writer.begin(shape);
+    }
+
+    private static byte[] bytes(KeyLayout layout, List<String> parts) {
+        List<byte[]> json = new ArrayList<>();
+        for (String part : parts) {
+            boolean isRecord = json.size() < layout.fields().size()
+                    && layout.fields().get(json.size()).isRecord();
+            // Numbers and booleans are also read from strings.
+            json.add((isRecord ? Cells.checkedJson(part) : Cells.quoted(part)).getBytes(UTF_8));
+        }
+        return layout.prefix(json);
+    }
+
+    @Override
+    public void onRow(String ofTable, byte[] key, byte[] value, long expiresAt) {
+        TableShape shape = Objects.requireNonNull(table);
+        if (ofTable.equals(name) && expiresAt > expiredUpTo && keys.contains(key)) {
+            writer.write(
+                    shape.keys().toJson(key),
+                    shape.complete(value),
+                    expiresAt == SortedRows.NEVER ? null : Instant.ofEpochMilli(expiresAt));
+            rowCount++;
+        }
+    }
+
+    long rowCount() {
+        return rowCount;
+    }
+
+    /** That of the last command before the export. */
+    Instant time() {
+        return Instant.ofEpochMilli(time);
+    }
+
+    /** The shard that was read last, such as {@code 2 of 4}; empty if the service has none. */
+    Optional<String> shard() {
+        return Optional.of(shard).filter(text -> !text.startsWith("all"));
+    }
+
+    /** Those that were not over. */
+    Set<String> migrations() {
+        return migrations;
+    }
+}

@@ -1,0 +1,59 @@
+package io.github.reactiveraft.cli.table;
+
+import java.math.BigDecimal;
+import java.util.regex.Pattern;
+
+/**
+ * Keeps a spreadsheet from taking a text for a formula, a number, a date or a truth value. Such a text gets an
+ * apostrophe in front, which the import removes again.
+ */
+final class SpreadsheetText {
+
+    /** A spreadsheet keeps so many digits of a number. */
+    private static final int EXACT_DIGITS = 15;
+
+    /** With the full-width forms, which some spreadsheets accept too. */
+    private static final String FORMULA_STARTS = "=+-@#\uFF1D\uFF0B\uFF0D\uFF20\uFEFF";
+
+    /**
+     * Digits with at most one word, as in "007", "1E5", "3 Mai" and "1.5 €"; or a month before digits, as in "SEPT2".
+     */
+    private static final Pattern CONVERTED =
+            Pattern.compile("(?iU)(?=\\P{L}*\\d)\\P{L}++(?:\\p{L}++\\P{L}*+)?(?:[ap]m|z)?"
+                    + "|(?:jan|feb|m[aä]r|apr|ma[iy]|jun|jul|aug|sep|o[ck]t|nov|de[cz])\\p{L}*+(?=\\P{L}*\\d)\\P{L}++(?:[ap]m)?"
+                    + "|(?:true|false|wahr|falsch|vrai|faux|verdadero|verdadeiro|falso|vero|waar|onwaar)\\s*");
+
+    private SpreadsheetText() {}
+
+    static String guard(String text) {
+        return needsGuard(text) ? "'" + text : text;
+    }
+
+    /** For a number that a spreadsheet would round. */
+    static String guardNumber(String number) {
+        return number.length() > EXACT_DIGITS && new BigDecimal(number).precision() > EXACT_DIGITS
+                ? "'" + number
+                : number;
+    }
+
+    /** Whether a cell may be the result of {@link #guard} for the text after its first character. */
+    static boolean isGuarded(String cell) {
+        return cell.startsWith("'") && needsGuard(cell.substring(1));
+    }
+
+    /** A text that looks guarded gets a further apostrophe, so that the import removes exactly what was added. */
+    private static boolean needsGuard(String text) {
+        int start = 0;
+        while (start < text.length() && text.charAt(start) == '\'') {
+            start++;
+        }
+        if (start == text.length()) {
+            return true;
+        }
+        char first = text.charAt(start);
+        return FORMULA_STARTS.indexOf(first) >= 0
+                || first <= ' '
+                || Character.isSpaceChar(first)
+                || CONVERTED.matcher(text).region(start, text.length()).matches();
+    }
+}

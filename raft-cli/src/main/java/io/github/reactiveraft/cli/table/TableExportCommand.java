@@ -1,0 +1,214 @@
+package io.github.reactiveraft.cli.table;
+
+import io.github.reactiveraft.cli.backup.BackupManifest;
+import io.github.reactiveraft.cli.backup.SavedService;
+import io.github.reactiveraft.cli.report.ExitCodes;
+import io.github.reactiveraft.cli.report.PrintedBackup;
+import io.github.reactiveraft.cli.service.ServiceCommand;
+import io.github.reactiveraft.cli.terminal.ExactText;
+import io.github.reactiveraft.cli.terminal.Terminal;
+import io.github.reactiveraft.core.Backups;
+import io.github.reactiveraft.core.backup.Backup;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "export",
+        description =
+                "Writes the rows of a table as JSON Lines or CSV, from all shards and as of one moment. It reads a running service, which needs the role admin, or a backup.",
+        footer = "It holds one row at a time. A row has a key of up to 4 KiB, and a value of up to 1 MiB of JSON.")
+final class TableExportCommand extends ServiceCommand {
+
+    @Parameters(index = "0", paramLabel = "TABLE", converter = ExactText.class, description = "The table's name.")
+    private String table = "";
+
+    @Parameters(
+            index = "1..*",
+            paramLabel = "PART",
+            converter = ExactText.class,
+            description = "Only the rows whose keys have these first parts.")
+    private List<String> parts = new ArrayList<>();
+
+    @Option(
+            names = "--from",
+            paramLabel = "PART",
+            converter = ExactText.class,
+            description = "Only the rows from this key on. Repeat it for each further part of the key.")
+    private List<String> from = new ArrayList<>();
+
+    @Option(
+            names = "--before",
+            paramLabel = "PART",
+            converter = ExactText.class,
+            description = "Only the rows before this key. Repeat it likewise.")
+    private List<String> before = new ArrayList<>();
+
+    @Option(
+            names = {"-o", "--output"},
+            paramLabel = "FILE",
+            description = "A new file (default: standard output).")
+    private Path output = PIPE;
+
+    @Option(
+            names = "--format",
+            paramLabel = "FORMAT",
+            description = "jsonl or csv (default: csv for a file named .csv or .tsv, otherwise jsonl).")
+    private @Nullable RowFormat format;
+
+    @Option(names = "--separator", paramLabel = "CHAR", description = "For CSV, such as ';' or tab (default: a comma).")
+    private @Nullable String separator;
+
+    @Option(
+            names = "--backup",
+            paramLabel = "PATH",
+            description = "Read this file from 'raft backup', or directory from 'raft groups backup', and no cluster.")
+    private @Nullable Path backup;
+
+    private boolean isOfOneMoment = true;
+
+    private record Exported(String table, long rows, String logTime) {}
+
+    @Override
+    protected boolean isOutputData() {
+        return output.equals(PIPE);
+    }
+
+    @Override
+    protected int run() {
+        if (!isOutputData() && Files.exists(output)) {
+            throw new IllegalArgumentException(output + " exists, and an export replaces no file: choose another name");
+        }
+        if (format == RowFormat.jsonl && separator != null) {
+            throw new IllegalArgumentException("--separator is only for CSV");
+        }
+        if (backup != null) {
+            List<Backup> files = verified(backup);
+            return export(
+                    files.size(),
+                    rows -> files.forEach(
+                            file -> SavedService.read(file, rows, progress("Exporting " + file.group()))));
+        }
+        return withShards(shards -> export(shards.size(), rows -> {
+            try (LiveBackups backups = new LiveBackups(shards)) {
+                backups.read(rows, progress("Exporting"));
+            }
+        }));
+    }
+
+    /** No row of a damaged file may get out, so each file is read twice. */
+    private List<Backup> verified(Path source) {
+        Function<Path, Backup> verifier = file -> {
+            Backup saved = Backups.verify(file, progress("Verifying " + file));
+            if (Backups.isLocal(saved)) {
+                tell(file + " ends at " + saved.logTime() + ". " + PrintedBackup.LOCAL);
+            }
+            return saved;
+        };
+        if (!Files.isDirectory(source)) {
+            return List.of(verifier.apply(source));
+        }
+        try {
+            BackupManifest manifest = BackupManifest.read(source);
+            BackupManifest.Group group = groupIn(manifest, source);
+            BackupManifest.warningOf(source, group.name()).ifPresent(warning -> {
+                isOfOneMoment = false;
+                tell(warning);
+            });
+            return manifest.verified(source, group, verifier);
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException("Cannot read " + source + ": " + unreadable, unreadable);
+        }
+    }
+
+    private BackupManifest.Group groupIn(BackupManifest manifest, Path source) {
+        List<String> names =
+                manifest.groups().stream().map(BackupManifest.Group::name).toList();
+        int position = !isGroupGiven() && names.size() == 1 ? 0 : names.indexOf(group());
+        if (position < 0) {
+            throw new IllegalArgumentException(source + " has " + names
+                    + ": name one of these with --group, or the file of one shard with --backup");
+        }
+        return manifest.groups().get(position);
+    }
+
+    private int export(int shardCount, Consumer<RowSelection> source) {
+        RowSelection rows;
+        try {
+            rows = isOutputData() ? write(program(Terminal.class).out(), source) : writeFile(source);
+        } catch (UncheckedIOException failed) {
+            if (isOutputData() && program(Terminal.class).hasOutputFailed()) {
+                // The reader of a pipe may leave when it has enough. The program reports any other loss.
+                return ExitCodes.DONE;
+            }
+            throw cannotWrite(failed.getCause());
+        } catch (IOException failed) {
+            throw cannotWrite(failed);
+        }
+        print(
+                new Exported(table, rows.rowCount(), rows.time().toString()),
+                "Exported " + rows.rowCount() + (rows.rowCount() == 1 ? " row" : " rows") + " of " + table + ", as of "
+                        + rows.time());
+        rows.shard()
+                .filter(any -> shardCount == 1)
+                .ifPresent(
+                        shard -> tell(
+                                "These are only the rows of shard " + shard
+                                        + ". For all rows, name what the shards share: their group's name, or their backups' directory"));
+        if (!rows.migrations().isEmpty()) {
+            tell(
+                    "The migrations " + rows.migrations()
+                            + " were not over, so rows may be missing or in their former shape: export again later, or use another backup");
+        }
+        return rows.migrations().isEmpty() && isOfOneMoment ? ExitCodes.DONE : ExitCodes.REFUSED;
+    }
+
+    private UncheckedIOException cannotWrite(@Nullable IOException cause) {
+        return new UncheckedIOException("The export has failed: " + cause, Objects.requireNonNull(cause));
+    }
+
+    /** Only its owner may read the file, and it gets its name when it is complete. */
+    private RowSelection writeFile(Consumer<RowSelection> source) throws IOException {
+        Path directory = Objects.requireNonNull(output.toAbsolutePath().getParent());
+        Path partial = Files.createTempFile(directory, output.getFileName() + ".", ".partial");
+        partial.toFile().deleteOnExit();
+        try (FileChannel file = FileChannel.open(partial, StandardOpenOption.WRITE)) {
+            RowSelection rows = write(Channels.newOutputStream(file), source);
+            file.force(true);
+            Files.move(partial, output);
+            return rows;
+        } finally {
+            Files.deleteIfExists(partial);
+        }
+    }
+
+    private RowSelection write(OutputStream out, Consumer<RowSelection> source) {
+        String name = output.toString().toLowerCase(Locale.ROOT);
+        boolean isCsv = format == null
+                ? separator != null || name.endsWith(".csv") || name.endsWith(".tsv")
+                : format == RowFormat.csv;
+        char usual = name.endsWith(".tsv") ? '\t' : ',';
+        RowWriter writer = isCsv
+                ? new CsvRowWriter(out, separator == null ? usual : RowFormat.separatorOf(separator))
+                : new JsonLinesWriter(out);
+        RowSelection rows = new RowSelection(table, new RowSelection.Range(parts, from, before), writer);
+        source.accept(rows);
+        writer.flush();
+        return rows;
+    }
+}

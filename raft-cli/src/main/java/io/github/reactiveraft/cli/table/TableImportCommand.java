@@ -1,0 +1,152 @@
+package io.github.reactiveraft.cli.table;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.github.reactiveraft.api.RaftClient;
+import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.internal.FailureReason;
+import io.github.reactiveraft.cli.report.ExitCodes;
+import io.github.reactiveraft.cli.service.JsonText;
+import io.github.reactiveraft.cli.service.ServiceCommand;
+import io.github.reactiveraft.cli.terminal.ExactText;
+import io.github.reactiveraft.cli.terminal.Terminal;
+import io.github.reactiveraft.tables.ServiceMessage;
+import io.github.reactiveraft.tables.internal.json.TypeMapper;
+import io.github.reactiveraft.tables.internal.protocol.Import;
+import io.github.reactiveraft.tables.internal.protocol.Signature;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.stream.IntStream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "import",
+        sortOptions = false,
+        description =
+                "Writes the rows of a JSON Lines or CSV file to a table of a running service. It needs the role admin. It runs no handler and emits no event. Good rows are written even if others are bad, and you can repeat it.",
+        footer =
+                "A row has a key of up to 4 KiB and a value of up to 1 MiB of JSON, and takes up to 2,097,152 characters in the file. Exit code 1 means that some rows were not taken.")
+final class TableImportCommand extends ServiceCommand {
+
+    private static final int PROGRESS_ROWS = 100_000;
+    private static final int PROGRESS_BYTES = 32 << 20;
+
+    @Parameters(index = "0", paramLabel = "TABLE", converter = ExactText.class, description = "The table's name.")
+    private String table = "";
+
+    @Parameters(index = "1", paramLabel = "FILE", description = "The rows; - for standard input.")
+    private Path path = PIPE;
+
+    @Option(names = "--dry-run", description = "Check all rows, but write none.")
+    private boolean isDryRun;
+
+    @Option(names = "--overwrite", description = "Replace the whole row if the table has one with the same key.")
+    private boolean overwrites;
+
+    @Option(names = "--skip-existing", description = "Leave such a row alone, and do not count that as bad.")
+    private boolean skipsExisting;
+
+    @Option(
+            names = "--max-bad-rows",
+            paramLabel = "N",
+            defaultValue = "100",
+            description = "Stop soon after more than so many bad rows (default: ${DEFAULT-VALUE}).")
+    private long maxBadCount;
+
+    @Mixin
+    private FileOptions options = new FileOptions();
+
+    private long toldRows;
+    private long toldBytes;
+
+    @Override
+    protected int run() {
+        if (overwrites && skipsExisting) {
+            throw new IllegalArgumentException("Give either --overwrite or --skip-existing, not both");
+        }
+        try (InputStream content = path.equals(PIPE) ? program(Terminal.class).in() : Files.newInputStream(path)) {
+            TextInput input = new TextInput(content, options.encoding);
+            return withShards(shards -> importInto(shards, input));
+        } catch (NoSuchFileException missing) {
+            throw new UncheckedIOException("There is no file " + path, missing);
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException("Cannot read " + path + ": " + unreadable, unreadable);
+        }
+    }
+
+    private int importInto(List<RaftClient<ServiceMessage, ServiceMessage, ServiceMessage>> clients, TextInput input) {
+        RowSender.Shards shards = (shard, request) -> submit(clients.get(shard), request);
+        Import empty = new Import(
+                table,
+                List.of(),
+                overwrites,
+                clients.size() == 1,
+                Optional.of(Import.Growth.NONE).filter(any -> isDryRun));
+        // This also shows, before anything is written, that each shard lets this caller import into the table.
+        List<Map<String, String>> schemas = IntStream.range(0, clients.size())
+                .mapToObj(shard -> shards.submit(shard, empty).schema().orElseThrow())
+                .toList();
+        ExecutorService threads = Executors.newCachedThreadPool();
+        try (SeenHashes seen = new SeenHashes()) {
+            RowReader file = readerOf(input, TableShape.of(table, schemas.get(0), Set.of()));
+            ImportTally tally = new ImportTally(this, file, skipsExisting);
+            long size = Files.isRegularFile(path) && !path.equals(PIPE) ? Files.size(path) : 0;
+            Optional<RaftException> failure = new ImportRun(
+                            file, new RowSender(empty, clients.size(), shards, threads), tally, seen)
+                    .run(maxBadCount, rowCount -> tellProgress(rowCount, input.byteCount(), size));
+            tally.print(table, isDryRun);
+            return failure.map(TableImportCommand::exitCode)
+                    .orElse(tally.isStopped() || tally.badCount() > 0 ? ExitCodes.REFUSED : ExitCodes.DONE);
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException("Cannot read " + path + ": " + unreadable, unreadable);
+        } finally {
+            threads.shutdown();
+        }
+    }
+
+    private Import.Answer submit(RaftClient<ServiceMessage, ServiceMessage, ServiceMessage> client, Import request) {
+        ServiceMessage command = Signature.message(request);
+        JsonText answer = result(send(() -> client.submit(command)
+                .onErrorMap(
+                        FailureReason.UNKNOWN_BUILT_IN::isReasonOf,
+                        older -> new RaftException.Rejected(
+                                "The leader runs a release that cannot import rows: upgrade all members", older))));
+        return (Import.Answer)
+                TypeMapper.of(Import.Answer.class).decode(answer.text().getBytes(UTF_8));
+    }
+
+    private RowReader readerOf(TextInput input, TableShape shape) throws IOException {
+        String start = input.start().stripLeading();
+        if (options.format != RowFormat.csv && start.matches("(?s)\\[\\s*[{\\]].*")) {
+            throw new IllegalArgumentException(
+                    "The file is a JSON array, but each row must be a line of its own: convert it with jq -c '.[]'");
+        }
+        boolean isJson =
+                options.format == null ? start.isEmpty() || start.startsWith("{") : options.format == RowFormat.jsonl;
+        return isJson
+                ? new JsonLinesReader(input, new Cells(shape.types(), options, false, true))
+                : new CsvRowReader(input, shape, options, overwrites);
+    }
+
+    private void tellProgress(long rowCount, long byteCount, long size) {
+        if (rowCount - toldRows >= PROGRESS_ROWS || byteCount - toldBytes >= PROGRESS_BYTES) {
+            toldRows = rowCount;
+            toldBytes = byteCount;
+            tell((isDryRun ? "Checking: " : "Importing: ") + rowCount + " rows"
+                    + (size == 0 ? "" : ", " + byteCount * 100 / size + " % of the file"));
+        }
+    }
+}

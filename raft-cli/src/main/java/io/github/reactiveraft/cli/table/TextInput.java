@@ -1,0 +1,111 @@
+package io.github.reactiveraft.cli.table;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.github.reactiveraft.transport.rsocket.internal.TextFiles;
+import java.io.BufferedInputStream;
+import java.io.BufferedReader;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.nio.CharBuffer;
+import java.nio.charset.Charset;
+import java.nio.charset.CodingErrorAction;
+import java.util.HexFormat;
+import org.jspecify.annotations.Nullable;
+
+/** The characters of a file in its encoding, without a byte order mark. */
+final class TextInput {
+
+    /** Stands for bytes that are not valid in the encoding. No valid bytes give half a surrogate pair. */
+    private static final String INVALID = "\uDC80";
+
+    private static final int START_CHARS = 256 << 10;
+
+    private final BufferedReader reader;
+    private final Charset charset;
+    private long byteCount;
+
+    /** @param given counts unless the first bytes show a form of Unicode */
+    TextInput(InputStream source, @Nullable Charset given) throws IOException {
+        BufferedInputStream bytes = new BufferedInputStream(counted(source), 64 << 10);
+        bytes.mark(4);
+        byte[] start = bytes.readNBytes(4);
+        bytes.reset();
+        String hex = HexFormat.of().formatHex(start);
+        if (hex.matches("504b0304|d0cf11e0|1f8b.*")) {
+            throw new IllegalArgumentException(
+                    "The file is a spreadsheet or is compressed: save it as CSV, or unpack it");
+        }
+        Charset found = TextFiles.charset(start);
+        charset = given == null || !found.equals(UTF_8) || hex.startsWith("efbbbf") ? found : given;
+        reader = new BufferedReader(
+                new InputStreamReader(
+                        bytes,
+                        charset.newDecoder()
+                                .replaceWith(INVALID)
+                                .onMalformedInput(CodingErrorAction.REPLACE)
+                                .onUnmappableCharacter(CodingErrorAction.REPLACE)),
+                START_CHARS);
+        do {
+            reader.mark(1);
+        } while (reader.read() == '\uFEFF');
+        reader.reset();
+    }
+
+    private InputStream counted(InputStream source) {
+        return new FilterInputStream(source) {
+            @Override
+            public int read(byte[] bytes, int offset, int length) throws IOException {
+                int count = super.read(bytes, offset, length);
+                byteCount += Math.max(0, count);
+                return count;
+            }
+
+            /** The stream of a named pipe fails if it is asked this. */
+            @Override
+            public int available() {
+                return 0;
+            }
+        };
+    }
+
+    BufferedReader reader() {
+        return reader;
+    }
+
+    /** About how many bytes have been read. */
+    long byteCount() {
+        return byteCount;
+    }
+
+    /** The first characters, which the reader still gives afterwards. */
+    String start() throws IOException {
+        CharBuffer start = CharBuffer.allocate(START_CHARS);
+        reader.mark(START_CHARS + 1);
+        int count = 0;
+        while (start.hasRemaining() && count >= 0) {
+            count = reader.read(start);
+        }
+        reader.reset();
+        return start.flip().toString();
+    }
+
+    /** Ends the import, because other rows in a wrong encoding may only happen to be valid. */
+    void requireValid(String text, long line) {
+        if (hasLoneSurrogate(text)) {
+            throw new IllegalArgumentException("Line " + line + " is not valid " + charset
+                    + ": name the file's encoding, as in --encoding windows-1252, or save it as UTF-8");
+        }
+    }
+
+    static boolean hasLoneSurrogate(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            if (Character.isSurrogate(text.charAt(i)) && Character.isBmpCodePoint(text.codePointAt(i++))) {
+                return true;
+            }
+        }
+        return false;
+    }
+}
