@@ -55,7 +55,7 @@ final class GroupChanges {
         Mono<Void> loaded = serving.retryWhen(Retry.from(failures -> failures.map(Retry.RetrySignal::failure)
                 .concatMap(failure -> Mono.just(failure)
                         .ofType(RaftException.Unavailable.class)
-                        .filterWhen(stalled -> watch.isLoading())
+                        .flatMap(stalled -> watch.isLoading().filter(isLoading -> isLoading))
                         .switchIfEmpty(Mono.error(failure)))));
         return Mono.firstWithSignal(loaded.then(Mono.<String>empty()), watch.refusal())
                 .flatMap(reason -> withdraw(spec, reason));
