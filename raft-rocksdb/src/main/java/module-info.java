@@ -3,12 +3,12 @@
  * {@code store=rocksdb}. To configure the store in code, begin with
  * {@link io.github.reactiveraft.rocksdb.RocksDbStore}.
  */
-@SuppressWarnings("requires-automatic")
 open module io.github.reactiveraft.rocksdb {
     requires transitive io.github.reactiveraft.api;
     requires io.github.reactiveraft.tables;
     requires org.slf4j;
-    requires rocksdbjni;
+    // The jar of RocksDB declares no module name, so none can be required safely. This module reads it all the same:
+    // Reactor is an automatic module, and whoever reads one of those reads all.
 
     exports io.github.reactiveraft.rocksdb;
 }

@@ -2,7 +2,9 @@ package io.github.reactiveraft.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.File;
 import java.io.IOException;
+import java.lang.module.Configuration;
 import java.lang.module.ModuleDescriptor;
 import java.lang.module.ModuleDescriptor.Requires;
 import java.lang.module.ModuleFinder;
@@ -11,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The modules export the packages that the manual calls API, and no others, and require what users need. */
@@ -58,6 +61,24 @@ class ExportsIT {
         assertThat(descriptor("raft-transport-rsocket").requires())
                 .extracting(Requires::name)
                 .contains("jdk.unsupported");
+    }
+
+    /** It does not require RocksDB, whose jar declares no module name. */
+    @Test
+    void storeReadsRocksDbOnTheModulePath() {
+        String needed = "(raft-(api|tables|rocksdb)|reactor-core|reactive-streams|jspecify|slf4j-api|pcollections"
+                + "|jackson-core|rocksdbjni)-\\d.*(?<!-tests)\\.jar";
+        Path[] jars = Stream.of(Release.CLASS_PATH.split(File.pathSeparator, -1))
+                .map(Path::of)
+                .filter(jar -> jar.getFileName().toString().matches(needed))
+                .toArray(Path[]::new);
+
+        Configuration resolved = ModuleLayer.boot()
+                .configuration()
+                .resolve(ModuleFinder.of(jars), ModuleFinder.of(), List.of(PREFIX + "rocksdb"));
+
+        assertThat(resolved.findModule(PREFIX + "rocksdb").orElseThrow().reads())
+                .anyMatch(module -> module.reference().descriptor().packages().contains("org.rocksdb"));
     }
 
     private static List<String> required(String artifact, Requires.Modifier modifier) {
