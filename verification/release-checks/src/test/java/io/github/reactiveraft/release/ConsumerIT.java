@@ -31,13 +31,7 @@ class ConsumerIT {
 
     @Test
     void buildsAndPassesItsTest() throws IOException {
-        Matcher pom = Pattern.compile("```xml\n(.*?)```", Pattern.DOTALL)
-                .matcher(Files.readString(Path.of("../../docs/develop/project.md")));
-        assertThat(pom.find()).isTrue();
-        Files.writeString(project.resolve("pom.xml"), pom.group(1));
-        copy("main", "Tally");
-        copy("main", "TallyNode");
-        copy("test", "TallyTest");
+        writeProjectOfTheManual(project, System.getProperty("release.version"));
         ConsumerProject consumer = new ConsumerProject(project, Maven.oldest("plain"));
 
         consumer.build(20);
@@ -118,7 +112,19 @@ class ConsumerIT {
         }
     }
 
-    private void copy(String kind, String name) throws IOException {
+    /** Writes the POM and the code of docs/develop/project.md, for this version of the library. */
+    static void writeProjectOfTheManual(Path project, String version) throws IOException {
+        Matcher pom = Pattern.compile("```xml\n(.*?)```", Pattern.DOTALL)
+                .matcher(Files.readString(Path.of("../../docs/develop/project.md")));
+        assertThat(pom.find()).isTrue();
+        Files.writeString(
+                project.resolve("pom.xml"), pom.group(1).replace(System.getProperty("release.version"), version));
+        copy("main", "Tally", project);
+        copy("main", "TallyNode", project);
+        copy("test", "TallyTest", project);
+    }
+
+    private static void copy(String kind, String name, Path project) throws IOException {
         Path sources = Files.createDirectories(project.resolve("src/" + kind + "/java"));
         Files.copy(Path.of(String.format(Locale.ROOT, EXAMPLE, kind, name)), sources.resolve(name + ".java"));
     }

@@ -22,9 +22,11 @@ final class Maven {
     private final String home;
     private final Path ours;
     private final Path repository;
+    private final Path release;
 
-    private Maven(String home, String name) throws IOException {
+    private Maven(String home, String name, Path release) throws IOException {
         this.home = home;
+        this.release = release;
         this.repository = Path.of("target", "repositories", name).toAbsolutePath();
         this.ours = Files.createDirectories(repository.resolve("io/github/reactiveraft"));
         try (Stream<Path> files = Files.walk(ours)) {
@@ -40,12 +42,17 @@ final class Maven {
      * @param name of its local repository, which keeps other libraries from one build to the next
      */
     static Maven current(String name) throws IOException {
-        return new Maven(System.getProperty("maven.home"), name);
+        return new Maven(System.getProperty("maven.home"), name, Path.of(System.getProperty("release.folder")));
     }
 
     /** The oldest version that is supported. Its default plugins are more than ten years old. */
     static Maven oldest(String name) throws IOException {
-        return new Maven(System.getProperty("oldest.maven.home"), name);
+        return oldest(name, Path.of(System.getProperty("release.folder")));
+    }
+
+    /** Likewise, with our modules from this repository. */
+    static Maven oldest(String name, Path release) throws IOException {
+        return new Maven(System.getProperty("oldest.maven.home"), name, release);
     }
 
     /** Where its local repository has one of our modules. */
@@ -74,7 +81,7 @@ final class Maven {
                 Path.of("src/test/resources/settings.xml").toAbsolutePath().toString(),
                 "-Dmaven.repo.local=" + repository,
                 "-Dfetched.url=" + fetched.toUri(),
-                "-Drelease.url=" + Path.of(System.getProperty("release.folder")).toUri()));
+                "-Drelease.url=" + release.toUri()));
         command.addAll(arguments);
         try (ChildProcess maven = ChildProcess.start(project, command)) {
             assertThat(maven.exitCode(Duration.ofMinutes(10)))

@@ -1,0 +1,56 @@
+name: release
+
+# CONTRIBUTING.md lists the secrets, under "Releases".
+on:
+  push:
+    tags: ["v*"]
+
+permissions:
+  contents: read
+
+jobs:
+  verify:
+    uses: ./.github/workflows/verify.yml
+
+  publish:
+    needs: verify
+    runs-on: ubuntu-latest
+    environment: release
+    timeout-minutes: 40
+    permissions:
+      contents: write
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      # No cache, so that nothing from another run gets into the release.
+      - uses: actions/setup-java@v6
+        with:
+          distribution: temurin
+          java-version: 17
+      - name: Build and sign
+        env:
+          GPG_PRIVATE_KEY: ${{ secrets.GPG_PRIVATE_KEY }}
+          GPG_PASSPHRASE: ${{ secrets.GPG_PASSPHRASE }}
+        run: |
+          printenv GPG_PRIVATE_KEY | gpg --batch --import
+          scripts/release "${GITHUB_REF_NAME#v}"
+      - name: Upload to Maven Central
+        env:
+          CENTRAL_USERNAME: ${{ secrets.CENTRAL_USERNAME }}
+          CENTRAL_PASSWORD: ${{ secrets.CENTRAL_PASSWORD }}
+        run: |
+          version="${GITHUB_REF_NAME#v}"
+          token="$(printf '%s:%s' "$CENTRAL_USERNAME" "$CENTRAL_PASSWORD" | base64 -w 0)"
+          echo "::add-mask::$token"
+          curl --fail-with-body --silent --show-error --header "Authorization: Bearer $token" \
+            --form "bundle=@target/release-$version/reactive-raft-$version-bundle.zip" \
+            "https://central.sonatype.com/api/v1/publisher/upload?name=reactive-raft-$version&publishingType=USER_MANAGED"
+      - name: Draft the release with the programs
+        env:
+          GH_TOKEN: ${{ github.token }}
+        run: |
+          cd "target/release-${GITHUB_REF_NAME#v}"
+          gh release create "$GITHUB_REF_NAME" --repo "$GITHUB_REPOSITORY" --draft --verify-tag \
+            --title "${GITHUB_REF_NAME#v}" --notes "See CHANGELOG.md for what to do when you upgrade." \
+            raft.jar raft-server.jar SHA256SUMS SHA256SUMS.asc
