@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -145,7 +146,7 @@ class TableFilesTest extends HostFixture {
             run.failed(1);
             assertThat(run.out())
                     .containsSubsequence(
-                            "Line 3: the table has a different row",
+                            "Line 3: the table has a row with this key, which differs in cents, customer:",
                             "Line 4, value: an order cannot cost less than nothing",
                             "Line 5, cents: '1,234' may mean",
                             "Line 7, placed: '03/04/2026'",
@@ -166,6 +167,30 @@ class TableFilesTest extends HostFixture {
                 .contains("Line 3: line 2 has the same values in the unique index items(shelf,serial)", "1 inserted");
         assertThat(raft("table import items - --group shop", file).out())
                 .contains("Line 3: another row has the same values", "1 inserted");
+    }
+
+    @Test
+    void twoSpellingsOfAKeyAreOneKey() {
+        String file = """
+                {"key":{"shelf":"a","row":7,"size":"SMALL"},"value":{"serial":1,"text":"x"}}
+                {"key":{"size":"SMALL","row":"007","shelf":"a"},"value":{"serial":2,"text":"y"}}
+                """;
+
+        assertThat(raft("table import items - --group shop --overwrite", file).out())
+                .contains("Line 2: line 1 has the same key", "1 inserted, 0 replaced");
+    }
+
+    @Test
+    void rowThatItsDefaultsWouldMakeTooLargeIsExportedAsItIsStored() {
+        String parts = String.join(",", Collections.nCopies(80_000, "{\"name\":\"\"}"));
+        String row = "{\"key\":{\"row\":1,\"shelf\":\"a\",\"size\":\"SMALL\"},\"value\":{\"parts\":[" + parts
+                + "],\"serial\":1,\"text\":\"\"},\"expiresAt\":null}\n";
+        raft("table import items - --group shop", row).done();
+
+        Run export = raft("table export items --group shop");
+
+        assertThat(export.done().length()).isEqualTo(row.length());
+        assertThat(export.err()).contains("lack their defaults");
     }
 
     @Test

@@ -3,10 +3,12 @@ package io.github.reactiveraft.tables;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.reactiveraft.api.LeaderExecution;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.host.GroupId;
 import io.github.reactiveraft.tables.internal.protocol.Import;
 import io.github.reactiveraft.tables.internal.protocol.Signature;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -98,10 +100,14 @@ class ImportTest {
                         user("ann", "a", 31),
                         until(user("ann", "a", 30), Long.MAX_VALUE),
                         until(user("bob", "b", 1), NOW)))))
-                .containsExactly("UNCHANGED", "EXISTS", "EXISTS", "EXPIRED");
+                .containsExactly("UNCHANGED", "EXISTS  age", "EXISTS  its expiry", "EXPIRED");
         assertThat(member.changes).hasSize(1);
 
         assertThat(results(member.submit(overwriting(user("ann", "a", 31))))).containsExactly("REPLACED");
+        assertThat(results(member.submit(overwriting(until(user("ann", "a", 32), NOW)))))
+                .singleElement()
+                .asString()
+                .startsWith("BAD expiresAt");
         assertThat(member.rows(USERS)).contains("31");
         member.advance(Duration.ofSeconds(61));
         assertThat(member.rows(USERS)).isEqualTo("[]");
@@ -172,6 +178,103 @@ class ImportTest {
                 .allSatisfy(other -> assertThatThrownBy(() -> member.apply(ServiceMessage.of(other)))
                         .isInstanceOf(RaftException.Rejected.class));
         assertThat(member.rows(USERS)).isEqualTo("[]");
+    }
+
+    record Name(String name) {}
+
+    @StoredAs("Name")
+    record NameAndMail(String name, @Default("none") String mail) {}
+
+    private static final Table<String, Name> NAMES = Table.of("users", String.class, Name.class);
+    private static final Table<String, NameAndMail> MAILS = Table.of("users", String.class, NameAndMail.class);
+
+    private static Import.Row ann(String json) {
+        return new Import.Row("\"ann\"", json.replace('\'', '"'), Optional.empty());
+    }
+
+    private static Member withMail() {
+        Member member = Member.of(Service.named("shop").table(NAMES).build())
+                .restartedAs(Service.named("shop").table(MAILS).build())
+                .upgrade();
+        member.submit(of(ann("{'name':'Ann','mail':'secret'}")));
+        return member;
+    }
+
+    @Test
+    void overwritingDropsARetiredFieldAndAnOldExportStillImports() {
+        Member member = withMail()
+                .restartedAs(
+                        Service.named("shop").table(MAILS).retire("Name.mail").build())
+                .upgrade();
+        assertThat(member.machine.figures()).containsEntry("retired-fields", 1L);
+
+        assertThat(results(member.submit(of(ann("{'name':'Ann'}"))))).containsExactly("UNCHANGED");
+        assertThat(results(member.submit(overwriting(ann("{'name':'Ann','mail':'secret'}")))))
+                .containsExactly("REPLACED");
+        assertThat(member.rows(MAILS)).doesNotContain("secret");
+    }
+
+    @Test
+    void afterARollbackALaterFieldIsKeptOrDroppedAsTheFileSaysButNeverSet() {
+        Member member = withMail()
+                .restartedAs(Service.named("shop").table(NAMES).build())
+                .upgrade();
+
+        assertThat(results(member.submit(of(ann("{'name':'Ann','mail':'secret'}"), ann("{'name':'Ann'}")))))
+                .containsExactly("UNCHANGED", "EXISTS  mail");
+        assertThat(results(member.submit(
+                        overwriting(ann("{'name':'Anne','mail':'secret'}"), ann("{'name':'A','mail':5}")))))
+                .satisfiesExactly(
+                        kept -> assertThat(kept).isEqualTo("REPLACED"),
+                        set -> assertThat(set).startsWith("BAD").contains("deploy that again"));
+        assertThat(member.rows(NAMES)).contains("{'mail':'secret','name':'Anne'}");
+
+        member.submit(overwriting(ann("{'name':'Anne','mail':'none'}")));
+        assertThat(member.rows(NAMES)).contains("{'name':'Anne'}");
+    }
+
+    @Test
+    void batchEndsWhenItsTimeIsUp() {
+        Member member = Member.of(shop().build());
+        Member.Place place = member.placeAfter(0);
+        LeaderExecution.Context late = new LeaderExecution.Context() {
+            @Override
+            public long term() {
+                return place.term();
+            }
+
+            @Override
+            public long index() {
+                return place.index();
+            }
+
+            @Override
+            public Instant timestamp() {
+                return place.timestamp();
+            }
+
+            @Override
+            public long applyIndex(int byteCount) {
+                return place.index();
+            }
+
+            @Override
+            public void endBatch() {}
+
+            @Override
+            public boolean isTimeUp() {
+                return true;
+            }
+        };
+        LeaderExecution.Batch batch = member.begin(false);
+        String command =
+                Signature.message(of(user("ann", "a", 1), user("bob", "b", 2))).json();
+
+        member.install(
+                member.machine.commandCodec().decode(batch.execute(StandardCharsets.UTF_8.encode(command), late)));
+
+        batch.close();
+        assertThat(member.rows(USERS)).contains("ann").doesNotContain("bob");
     }
 
     /** A member of release 0.5 would forward the command of any client. */

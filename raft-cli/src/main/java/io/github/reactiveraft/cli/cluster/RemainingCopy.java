@@ -73,6 +73,13 @@ record RemainingCopy(
             copies.add(new RemainingCopy(
                     group, "commands of timers", ClusterReport.size(timerBytes), "they run or are cancelled"));
         }
+        if (report.figures().containsKey("retired-fields")) {
+            copies.add(new RemainingCopy(
+                    group,
+                    "retired fields of rows",
+                    "fields: " + report.figures().get("retired-fields"),
+                    "a command writes each row again, or you export the table and import it with --overwrite"));
+        }
         long failedCount = report.figures().getOrDefault("failed", 0L);
         if (failedCount > 0) {
             copies.add(new RemainingCopy(

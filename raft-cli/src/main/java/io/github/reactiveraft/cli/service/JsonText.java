@@ -79,7 +79,8 @@ public record JsonText(String text) {
         // The parser's advice about its own features is of no use on the command line.
         String why = malformed
                 .getOriginalMessage()
-                .replaceFirst("(?s) \\((start marker|for \\w+ starting|not recognized).*", "");
+                .replaceFirst("(?s) \\((start marker|for \\w+ starting|not recognized).*", "")
+                .replaceFirst("(?s): enable `.*", "");
         TokenStreamLocation location = malformed.getLocation();
         return new IllegalArgumentException(
                 "The JSON is malformed" + (location == null ? "" : at(location)) + ": " + why, malformed);

@@ -31,11 +31,11 @@ final class Cells {
     private final FileOptions.@Nullable Apostrophes apostrophes;
     private final Map<String, List<String>> constants = new HashMap<>();
 
-    /** @param isExported whether the file has come from an export, whose apostrophes and decimal points are known */
-    Cells(StoredTypes types, FileOptions options, boolean isExported, boolean hasCommas) {
+    /** @param isExported whether the file has come from an export, whose apostrophes are known */
+    Cells(StoredTypes types, FileOptions options, boolean isExported, boolean isPointUsual) {
         this.types = types;
-        this.numbers = new Numbers(options.decimalSeparator, hasCommas);
-        this.times = new Times(options.dateFormats, options.timeZone);
+        this.numbers = new Numbers(options.decimalSeparator, isPointUsual);
+        this.times = new Times(options.dateFormats, options.timeZone, options.firstYear);
         this.apostrophes =
                 options.apostrophes == null && isExported ? FileOptions.Apostrophes.remove : options.apostrophes;
     }
@@ -56,14 +56,16 @@ final class Cells {
         }
         // Only a URI can begin with an apostrophe of its own.
         boolean isGuarded = type.equals("URI") ? SpreadsheetText.isGuarded(stripped) : stripped.startsWith("'");
-        return quoted(scalar(type, isGuarded ? stripped.substring(1) : stripped));
+        String text = isGuarded ? stripped.substring(1) : stripped;
+        // An export has written a guarded number, and no spreadsheet has changed it.
+        return scalar(type, text, isGuarded && !text.contains(",") ? Numbers.EXPORTED : numbers);
     }
 
     /** In milliseconds, rounded up. */
     long expiry(String cell) {
-        Instant expiry = Instant.parse(times.read(stripped(cell), "Instant"));
+        String time = times.read(stripped(cell), "Instant");
         try {
-            return expiry.plusNanos(999_999).toEpochMilli();
+            return Instant.parse(time).plusNanos(999_999).toEpochMilli();
         } catch (ArithmeticException | DateTimeException tooFar) {
             throw new IllegalArgumentException(InvalidValueException.quoted(cell) + " is too far from today", tooFar);
         }
@@ -79,18 +81,22 @@ final class Cells {
         return cell.substring(1);
     }
 
-    private String scalar(String type, String text) {
+    private String scalar(String type, String text, Numbers form) {
         List<String> names = constants.computeIfAbsent(type, types::constantsOf);
         if (!names.isEmpty()) {
             List<String> alike = names.stream().filter(text::equalsIgnoreCase).toList();
-            return alike.size() == 1 ? alike.get(0) : text;
+            return quoted(alike.size() == 1 ? alike.get(0) : text);
         } else if (WHOLE_NUMBERS.contains(type) || FRACTIONS.contains(type)) {
-            return numbers.read(text, WHOLE_NUMBERS.contains(type));
+            return form.read(text, WHOLE_NUMBERS.contains(type));
         } else if (type.equals("boolean")) {
             String word = text.toLowerCase(Locale.ROOT);
-            return TRUE.contains(word) || FALSE.contains(word) ? String.valueOf(TRUE.contains(word)) : text;
+            if (!TRUE.contains(word) && !FALSE.contains(word)) {
+                throw new IllegalArgumentException(InvalidValueException.quoted(text)
+                        + " is no boolean: write true or false, yes or no, or 1 or 0");
+            }
+            return String.valueOf(TRUE.contains(word));
         }
-        return Times.TYPES.contains(type) ? times.read(text, type) : text;
+        return quoted(Times.TYPES.contains(type) ? times.read(text, type) : text);
     }
 
     /** Without the spaces around it, also those that do not break. */

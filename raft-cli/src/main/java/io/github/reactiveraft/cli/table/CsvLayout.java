@@ -57,8 +57,9 @@ record CsvLayout(int offset, int line, char separator, List<String> header) {
         }
         if (best == null) {
             throw new IllegalArgumentException(
-                    "The file has no header with the columns of " + table.name() + ", which are " + table.headers()
-                            + ": add that line, or match your own names with --column NAME=HEADER");
+                    "The file is read as CSV, but has no header with the columns of " + table.name() + ", which are "
+                            + table.headers()
+                            + ": add that line, or match your own names with --column NAME=HEADER. For JSON Lines, add --format jsonl");
         }
         if (options.headerLine == null) {
             best.requireOnlyTitlesAbove(start, offsets, table);

@@ -32,11 +32,12 @@ final class CsvRowReader implements RowReader {
     CsvRowReader(TextInput input, TableShape table, FileOptions options, boolean overwrites) throws IOException {
         this.input = input;
         this.table = table;
-        this.layout = CsvLayout.find(input.start(), table, options);
+        String start = input.start();
+        this.layout = CsvLayout.find(start, table, options);
         input.requireValid(String.join("", layout.header()), layout.line());
         this.columns = CsvColumns.of(layout.header(), table, options, overwrites);
         boolean isExported = layout.header().contains(Column.EXPIRY.path());
-        this.cells = new Cells(table.types(), options, isExported, isExported || layout.separator() == ',');
+        this.cells = new Cells(table.types(), options, isExported, Numbers.isPointUsual(layout.separator(), start));
         this.isPadded = layout.isPadded();
         this.needsAllCells = overwrites;
         if (input.reader().skip(layout.offset()) != layout.offset()) {
@@ -129,6 +130,11 @@ final class CsvRowReader implements RowReader {
                 && record.subList(1, width).equals(layout.header().subList(1, width))
                 && record.get(0).replace("\uFEFF", "").equals(layout.header().get(0));
         return isHeader ? Optional.of("the row repeats the header") : Optional.empty();
+    }
+
+    @Override
+    public long headerLine() {
+        return layout.line();
     }
 
     @Override

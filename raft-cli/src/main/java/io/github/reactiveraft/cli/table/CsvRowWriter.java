@@ -27,9 +27,11 @@ final class CsvRowWriter implements RowWriter {
 
     private final Writer out;
     private final CsvWriter csv;
+    private final char separator;
     private List<Column> columns = List.of();
 
     CsvRowWriter(OutputStream target, char separator) {
+        this.separator = separator;
         this.out = new BufferedWriter(new OutputStreamWriter(target, UTF_8), 64 << 10);
         this.csv = CsvWriter.builder()
                 .fieldSeparator(separator)
@@ -80,7 +82,7 @@ final class CsvRowWriter implements RowWriter {
         csv.writeRecord(cells);
     }
 
-    private static String cell(Column column, byte @Nullable [] json) {
+    private String cell(Column column, byte @Nullable [] json) {
         if (json == null) {
             return "";
         } else if (json[0] == '"') {
@@ -91,7 +93,9 @@ final class CsvRowWriter implements RowWriter {
             return mayBeEmpty || isDate ? text : SpreadsheetText.guard(text);
         }
         String text = new String(json, UTF_8);
-        return json[0] == '-' || Character.isDigit(json[0]) ? SpreadsheetText.guardNumber(text) : text;
+        return json[0] == '-' || Character.isDigit(json[0])
+                ? SpreadsheetText.guardNumber(text, separator != ',')
+                : text;
     }
 
     @Override

@@ -70,6 +70,13 @@ final class FileOptions {
     List<String> dateFormats = new ArrayList<>();
 
     @Option(
+            names = "--first-year",
+            paramLabel = "YEAR",
+            description = "CSV: for years with two digits; with 1950, they mean 1950 to 2049.")
+    @Nullable
+    Integer firstYear;
+
+    @Option(
             names = "--time-zone",
             paramLabel = "ZONE",
             description = "CSV: for times without an offset, such as UTC or Europe/Paris.")

@@ -1,6 +1,10 @@
 package io.github.reactiveraft.cli.table;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.tables.internal.json.InvalidValueException;
+import io.github.reactiveraft.tables.internal.json.KeyLayout;
 import io.github.reactiveraft.tables.internal.protocol.Import;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -19,6 +23,7 @@ final class ImportRun {
     private static final int BATCH_CHARS = 256 << 10;
 
     private final RowReader file;
+    private final KeyLayout keys;
     private final RowSender sender;
     private final ImportTally tally;
     private final SeenHashes seen;
@@ -28,11 +33,13 @@ final class ImportRun {
     /** Why the rest of the file cannot be read. */
     private @Nullable String unreadable;
 
-    ImportRun(RowReader file, RowSender sender, ImportTally tally, SeenHashes seen) {
+    ImportRun(RowReader file, KeyLayout keys, RowSender sender, ImportTally tally, SeenHashes seen) {
+        this.keys = keys;
         this.file = file;
         this.sender = sender;
         this.tally = tally;
         this.seen = seen;
+        this.lastLine = file.headerLine();
     }
 
     /**
@@ -90,8 +97,18 @@ final class ImportRun {
 
     /** Otherwise the later row would silently replace the earlier one, or pass for one that was there before. */
     private FileRow unlessRepeated(FileRow row) throws IOException {
-        long first = row.content == null ? row.line : seen.firstLine(row.content.key(), row.line);
+        long first = row.content == null ? row.line : seen.firstLine(storedKey(row.content), row.line);
         return first == row.line ? row : FileRow.bad(row.line, "", "line " + first + " has the same key");
+    }
+
+    /** So 7 and 007 are one key. */
+    private byte[] storedKey(Import.Row row) {
+        byte[] json = row.key().getBytes(UTF_8);
+        try {
+            return keys.toBytes(json);
+        } catch (InvalidValueException explainedByTheService) {
+            return json;
+        }
     }
 
     /** In a dry run, the service does not have the earlier rows of the file. */

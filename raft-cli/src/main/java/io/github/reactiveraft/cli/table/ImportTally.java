@@ -78,7 +78,11 @@ final class ImportTally {
                     "",
                     "the row belongs to shard " + result.shard() + ": give --group the name that the shards share");
         } else if (verdict == Import.Verdict.EXISTS && !skipsExisting) {
-            name(line, "", "the table has a different row with this key: add --overwrite, or --skip-existing");
+            name(
+                    line,
+                    "",
+                    "the table has a row with this key, which differs in " + result.cause()
+                            + ": add --overwrite, or --skip-existing");
         } else {
             counts.merge(verdict, 1L, Long::sum);
             lastWrittenLine =

@@ -12,13 +12,17 @@ import org.jspecify.annotations.Nullable;
  * Reads numbers as people write them. Its methods throw {@link IllegalArgumentException}.
  *
  * @param decimalSeparator null if the operator has named none
- * @param isPointUsual whether 1.234 is less than 2 even then, as in any file with commas between its cells
+ * @param isPointUsual whether 1.234 is less than 2 even then
  */
 record Numbers(@Nullable Character decimalSeparator, boolean isPointUsual) {
 
-    private static final Pattern WHOLE = Pattern.compile("-?\\d+");
+    private static final Pattern WHOLE = Pattern.compile("0|-?[1-9]\\d*");
     private static final Pattern WITH_POINT = form('.', ',');
     private static final Pattern WITH_COMMA = form(',', '.');
+
+    private static final Pattern QUOTED_DECIMAL_COMMA = Pattern.compile("\"-?\\d[\\d.]{0,30},\\d{1,2}\"");
+
+    static final Numbers EXPORTED = new Numbers('.', true);
 
     Numbers {
         if (decimalSeparator != null && decimalSeparator != '.' && decimalSeparator != ',') {
@@ -33,7 +37,12 @@ record Numbers(@Nullable Character decimalSeparator, boolean isPointUsual) {
                         + "(?:[" + decimal + "](\\d*))?([eE][-+]?\\d{1,9})?");
     }
 
-    /** The number as Java writes it. */
+    /** So it is in a file with commas between its cells, unless the start of that has a cell such as "19,99". */
+    static boolean isPointUsual(char separator, String start) {
+        return separator == ',' && !QUOTED_DECIMAL_COMMA.matcher(start).find();
+    }
+
+    /** The number as JSON. */
     String read(String cell, boolean isWhole) {
         if (WHOLE.matcher(cell).matches()) {
             return cell;
@@ -66,7 +75,7 @@ record Numbers(@Nullable Character decimalSeparator, boolean isPointUsual) {
         if (!parts.matches()) {
             return Optional.empty();
         }
-        String whole = parts.group(2).replaceAll("\\D", "");
+        String whole = parts.group(2).replaceAll("\\D", "").replaceFirst("^0+(?=\\d)", "");
         String fraction = Objects.requireNonNullElse(parts.group(3), "");
         return whole.isEmpty() && fraction.isEmpty()
                 ? Optional.empty()

@@ -14,6 +14,11 @@ interface RowReader {
     @Nullable
     FileRow next() throws IOException;
 
+    /** The line before the first row; 0 if there is none. */
+    default long headerLine() {
+        return 0;
+    }
+
     /** What the file calls a field that the service names by its path, such as {@code value.price}. */
     default String nameOf(String path) {
         return path;

@@ -28,6 +28,7 @@ final class RowSelection implements SnapshotFrames.Listener {
     private KeyRange keys = KeyRange.ALL;
     private long expiredUpTo;
     private long rowCount;
+    private long oversizedCount;
     private long time;
     private String shard = "";
 
@@ -69,9 +70,11 @@ final class RowSelection implements SnapshotFrames.Listener {
     public void onRow(String ofTable, byte[] key, byte[] value, long expiresAt) {
         TableShape shape = Objects.requireNonNull(table);
         if (ofTable.equals(name) && expiresAt > expiredUpTo && keys.contains(key)) {
+            Optional<byte[]> completed = shape.complete(value);
+            oversizedCount += completed.isEmpty() ? 1 : 0;
             writer.write(
                     shape.keys().toJson(key),
-                    shape.complete(value),
+                    completed.orElse(value),
                     expiresAt == SortedRows.NEVER ? null : Instant.ofEpochMilli(expiresAt));
             rowCount++;
         }
@@ -79,6 +82,11 @@ final class RowSelection implements SnapshotFrames.Listener {
 
     long rowCount() {
         return rowCount;
+    }
+
+    /** The rows that were written as they are stored, because their defaults would make them too large. */
+    long oversizedCount() {
+        return oversizedCount;
     }
 
     /** That of the last command before the export. */

@@ -85,7 +85,8 @@ final class RowSender {
         for (int done = 0; done < rows.size(); ) {
             List<FileRow> part = rows.subList(done, Math.min(rows.size(), done + most));
             List<Import.Result> results = attempt(shard, part);
-            most = results.isEmpty() ? Math.max(1, part.size() / 2) : most;
+            // A leader ends a batch that takes long, and would read a large rest in vain each time.
+            most = Math.max(1, results.isEmpty() ? part.size() / 2 : 2 * results.size());
             for (Import.Result result : results) {
                 rows.get(done++).result = result;
                 if (result.verdict() == Import.Verdict.STOPPED) {

@@ -1,7 +1,5 @@
 package io.github.reactiveraft.cli.table;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -40,9 +38,9 @@ final class SeenHashes implements Closeable {
         }
     }
 
-    /** Like {@link #firstLine(long, long)}, for the hash of a text. */
-    long firstLine(String text, long line) throws IOException {
-        return firstLine(ByteBuffer.wrap(sha256.digest(text.getBytes(UTF_8))).getLong(), line);
+    /** Like {@link #firstLine(long, long)}, for the hash of some bytes. */
+    long firstLine(byte[] bytes, long line) throws IOException {
+        return firstLine(ByteBuffer.wrap(sha256.digest(bytes)).getLong(), line);
     }
 
     /** The line in which the hash has occurred first, which is this one if it is new. */

@@ -23,17 +23,22 @@ final class SpreadsheetText {
                     + "|(?:jan|feb|m[aä]r|apr|ma[iy]|jun|jul|aug|sep|o[ck]t|nov|de[cz])\\p{L}*+(?=\\P{L}*\\d)\\P{L}++(?:[ap]m)?"
                     + "|(?:true|false|wahr|falsch|vrai|faux|verdadero|verdadeiro|falso|vero|waar|onwaar)\\s*");
 
+    private static final Pattern GROUPED = Pattern.compile("-?[1-9]\\d{0,2}\\.\\d{3}");
+
     private SpreadsheetText() {}
 
     static String guard(String text) {
         return needsGuard(text) ? "'" + text : text;
     }
 
-    /** For a number that a spreadsheet would round. */
-    static String guardNumber(String number) {
-        return number.length() > EXACT_DIGITS && new BigDecimal(number).precision() > EXACT_DIGITS
-                ? "'" + number
-                : number;
+    /**
+     * For a number that a spreadsheet would round.
+     *
+     * @param mayHaveDecimalCommas whether the file is for a spreadsheet that may take 1.234 for a whole number
+     */
+    static String guardNumber(String number, boolean mayHaveDecimalCommas) {
+        boolean isRounded = number.length() > EXACT_DIGITS && new BigDecimal(number).precision() > EXACT_DIGITS;
+        return isRounded || (mayHaveDecimalCommas && GROUPED.matcher(number).matches()) ? "'" + number : number;
     }
 
     /** Whether a cell may be the result of {@link #guard} for the text after its first character. */

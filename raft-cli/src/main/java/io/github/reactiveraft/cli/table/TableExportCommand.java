@@ -94,6 +94,9 @@ final class TableExportCommand extends ServiceCommand {
         if (!isOutputData() && Files.exists(output)) {
             throw new IllegalArgumentException(output + " exists, and an export replaces no file: choose another name");
         }
+        if (output.toString().matches("(?i).*\\.(xlsx?|ods|parquet|gz|zip)")) {
+            throw new IllegalArgumentException("An export is plain text: name the file .csv or .jsonl");
+        }
         if (format == RowFormat.jsonl && separator != null) {
             throw new IllegalArgumentException("--separator is only for CSV");
         }
@@ -170,6 +173,10 @@ final class TableExportCommand extends ServiceCommand {
                         shard -> tell(
                                 "These are only the rows of shard " + shard
                                         + ". For all rows, name what the shards share: their group's name, or their backups' directory"));
+        if (rows.oversizedCount() > 0) {
+            tell("Rows that lack their defaults, because these would make them too large to import: "
+                    + rows.oversizedCount());
+        }
         if (!rows.migrations().isEmpty()) {
             tell(
                     "The migrations " + rows.migrations()

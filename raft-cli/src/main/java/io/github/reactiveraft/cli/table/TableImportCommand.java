@@ -101,11 +101,12 @@ final class TableImportCommand extends ServiceCommand {
                 .toList();
         ExecutorService threads = Executors.newCachedThreadPool();
         try (SeenHashes seen = new SeenHashes()) {
-            RowReader file = readerOf(input, TableShape.of(table, schemas.get(0), Set.of()));
+            TableShape shape = TableShape.of(table, schemas.get(0), Set.of());
+            RowReader file = readerOf(input, shape);
             ImportTally tally = new ImportTally(this, file, skipsExisting);
             long size = Files.isRegularFile(path) && !path.equals(PIPE) ? Files.size(path) : 0;
             Optional<RaftException> failure = new ImportRun(
-                            file, new RowSender(empty, clients.size(), shards, threads), tally, seen)
+                            file, shape.keys(), new RowSender(empty, clients.size(), shards, threads), tally, seen)
                     .run(maxBadCount, rowCount -> tellProgress(rowCount, input.byteCount(), size));
             tally.print(table, isDryRun);
             return failure.map(TableImportCommand::exitCode)
@@ -133,6 +134,9 @@ final class TableImportCommand extends ServiceCommand {
         if (options.format != RowFormat.csv && start.matches("(?s)\\[\\s*[{\\]].*")) {
             throw new IllegalArgumentException(
                     "The file is a JSON array, but each row must be a line of its own: convert it with jq -c '.[]'");
+        }
+        if (start.isEmpty()) {
+            tell("The file is empty");
         }
         boolean isJson =
                 options.format == null ? start.isEmpty() || start.startsWith("{") : options.format == RowFormat.jsonl;

@@ -107,7 +107,9 @@ final class TableLsCommand extends ServiceCommand {
             return UnaryOperator.identity();
         }
         TableShape shape = TableShape.of(name, schema, Set.of());
-        return stored -> new String(shape.complete(stored.getBytes(UTF_8)), UTF_8);
+        return stored -> shape.complete(stored.getBytes(UTF_8))
+                .map(json -> new String(json, UTF_8))
+                .orElse(stored);
     }
 
     private int listRows(

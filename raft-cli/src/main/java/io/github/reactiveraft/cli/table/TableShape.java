@@ -5,6 +5,7 @@ import io.github.reactiveraft.tables.internal.json.StoredTypes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -52,8 +53,8 @@ record TableShape(String name, KeyLayout keys, String valueType, StoredTypes typ
         return List.copyOf(columns);
     }
 
-    /** A stored value as a handler reads it. */
-    byte[] complete(byte[] value) {
+    /** A stored value as a handler reads it; empty if its defaults would make it too large to be imported. */
+    Optional<byte[]> complete(byte[] value) {
         return types.complete(valueType, value);
     }
 

@@ -45,29 +45,42 @@ final class Times {
     private final List<DateTimeFormatter> given;
     private final @Nullable ZoneId zone;
 
-    Times(List<String> patterns, @Nullable ZoneId zone) {
-        this.given = patterns.stream().map(Times::format).toList();
+    Times(List<String> patterns, @Nullable ZoneId zone, @Nullable Integer firstYear) {
+        this.given =
+                patterns.stream().map(pattern -> format(pattern, firstYear)).toList();
         this.zone = zone;
     }
 
-    private static DateTimeFormatter format(String pattern) {
+    private static DateTimeFormatter format(String pattern, @Nullable Integer firstYear) {
         String letters = pattern.replaceAll("'[^']*'", "");
-        if (letters.matches(".*[YD].*") || (letters.contains("d") && !letters.matches(".*[ML].*"))) {
+        if (letters.matches("(.*[YD].*)|(.*[^yu])?[yu]([^yu].*)?")
+                || (letters.contains("d") && !letters.matches(".*[ML].*"))) {
             throw new IllegalArgumentException(
                     "In --date-format, write d for the day, M for the month, yyyy for the year, and H:mm:ss for the time");
         } else if (letters.contains("h") && !letters.contains("a")) {
             throw new IllegalArgumentException("In --date-format, write H for the hour, or h with a for AM and PM");
         }
-        return new DateTimeFormatterBuilder()
-                .parseCaseInsensitive()
-                .appendPattern(pattern)
-                .parseDefaulting(ChronoField.ERA, 1)
+        DateTimeFormatterBuilder format = new DateTimeFormatterBuilder().parseCaseInsensitive();
+        String[] aroundShortYear = pattern.split("(?<![yu])(?:yy|uu)(?![yu])", 2);
+        format.appendPattern(aroundShortYear[0]);
+        if (aroundShortYear.length > 1) {
+            if (firstYear == null) {
+                throw new IllegalArgumentException(
+                        "A year with two digits may be in any century: add --first-year 1950 for the years 1950 to 2049");
+            }
+            format.appendValueReduced(ChronoField.YEAR, 2, 2, firstYear).appendPattern(aroundShortYear[1]);
+        }
+        return format.parseDefaulting(ChronoField.ERA, 1)
                 .toFormatter(Locale.ENGLISH)
                 .withResolverStyle(ResolverStyle.STRICT);
     }
 
     /** The value of one of the {@link #TYPES}, as Java writes it. */
     String read(String cell, String type) {
+        if (cell.matches("[-+]\\d{4,}-.*")) {
+            // Only programs write such years, and an Instant has more of them than a date.
+            return cell;
+        }
         // The operator's formats come first, because 2026-03-04 may be meant as the third of April.
         List<TemporalAccessor> readings = readings(cell, given);
         if (readings.isEmpty()) {
@@ -81,11 +94,19 @@ final class Times {
             throw new IllegalArgumentException(InvalidValueException.quoted(cell) + " may mean any of " + values
                     + ": name only one such --date-format");
         } else if (values.isEmpty()) {
-            throw new IllegalArgumentException(InvalidValueException.quoted(cell)
-                    + " is no valid date or time in ISO form" + (given.isEmpty() ? "" : " or in a --date-format")
-                    + ": correct it, or name its form, as in --date-format d/M/yyyy or --date-format 'M/d/yyyy H:mm'");
+            throw new IllegalArgumentException(
+                    InvalidValueException.quoted(cell) + " is no valid date or time" + advice(cell));
         }
         return values.get(0);
+    }
+
+    private String advice(String cell) {
+        if (cell.matches("\\d{5}([.,]\\d+)?")) {
+            return ", but may be a spreadsheet's number for one: format the column as a date, and save it again";
+        }
+        return given.isEmpty()
+                ? " in ISO form: correct it, or name its form, as in --date-format d/M/yyyy or --date-format 'M/d/yyyy H:mm'"
+                : " in ISO form or in the given formats: check that this day exists, or add a further --date-format";
     }
 
     private static List<TemporalAccessor> readings(String cell, List<DateTimeFormatter> formats) {
@@ -129,8 +150,8 @@ final class Times {
     }
 
     private static IllegalArgumentException unfit(String cell, String type) {
-        return new IllegalArgumentException(
-                InvalidValueException.quoted(cell) + " has more or fewer parts than a " + type);
+        return new IllegalArgumentException(InvalidValueException.quoted(cell) + " lacks a part that a " + type
+                + " needs, or has a date, a time of day or a zone that it cannot hold");
     }
 
     private ZonedDateTime zoned(String cell, LocalDateTime local, TemporalAccessor reading) {

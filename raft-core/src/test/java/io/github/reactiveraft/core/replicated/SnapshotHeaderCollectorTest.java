@@ -44,7 +44,7 @@ class SnapshotHeaderCollectorTest {
         }
         assertThat(start.cluster()).isEqualTo(expected);
         return bytes(ByteBuffer.allocate(1024)
-                .put(start.with(NEW))
+                .put(start.with(NEW, 1))
                 .put(payload, at, payload.length - at)
                 .flip());
     }

@@ -3,7 +3,6 @@ package io.github.reactiveraft.release;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.reactiveraft.processes.ChildProcess;
-import io.github.reactiveraft.processes.Installed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +30,6 @@ class ReleaseScriptIT {
 
     @BeforeEach
     void cloneAndMakeAKey() {
-        Installed.program("gpg");
         succeeds("git clone -q '" + Path.of("../..").toAbsolutePath() + "' clone && mkdir -m 700 keys");
         succeeds("gpg --batch --pinentry-mode loopback --passphrase secret --quick-generate-key Throwaway ed25519");
     }

@@ -94,6 +94,15 @@ public final class KeyLayout {
         return out.toArray();
     }
 
+    /**
+     * The stored form of a whole key, which is the same for all its spellings. Throws {@link InvalidValueException}.
+     */
+    public byte[] toBytes(byte[] json) {
+        KeyBuffer out = new KeyBuffer();
+        write(json, out);
+        return out.toArray();
+    }
+
     private void write(byte[] json, KeyBuffer out) {
         if (scalar != null) {
             StoredKeys.write(scalar, json, out);

@@ -4,13 +4,19 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** The types of a service as only its schema describes them, each by its name there. For any thread. */
 public final class StoredTypes {
+
+    /** One and a half times the largest stored value. */
+    private static final int MAX_BYTES = 3 << 19;
 
     private final Map<String, String> schema;
     private final Set<String> retired;
@@ -60,19 +66,29 @@ public final class StoredTypes {
                 .toList();
     }
 
-    /** Stored JSON as a handler reads it: with the defaults that it leaves out, and without retired fields. */
-    public byte[] complete(String type, byte[] json) {
+    /**
+     * Stored JSON as a handler reads it: with the defaults that it leaves out, and without retired fields. Empty if
+     * that would be more than {@link #MAX_BYTES}, as for a long list of records with many defaults.
+     */
+    public Optional<byte[]> complete(String type, byte[] json) {
+        AtomicLong byteCount = new AtomicLong(json.length);
+        byte[] completed = complete(type, json, count -> byteCount.addAndGet(count) <= MAX_BYTES);
+        return byteCount.get() <= MAX_BYTES ? Optional.of(completed) : Optional.empty();
+    }
+
+    /** @param hasRoom is asked before so many bytes are added */
+    private byte[] complete(String type, byte[] json, IntPredicate hasRoom) {
         if (json[0] != '{' && json[0] != '[') {
             return json;
         } else if (type.startsWith("Optional<")) {
-            return complete(argument(type, '<'), json);
+            return complete(argument(type, '<'), json, hasRoom);
         } else if (type.endsWith(">")) {
             String element = argument(type, type.startsWith("Map<") ? ',' : '<');
-            return isStructured(element) ? RawJson.withEach(json, value -> complete(element, value)) : json;
+            return isStructured(element) ? RawJson.withEach(json, value -> complete(element, value, hasRoom)) : json;
         }
         SortedMap<String, byte[]> stored = RawJson.fields(json);
         if (!isRecord(type)) {
-            stored.replaceAll(this::complete);
+            stored.replaceAll((subtype, value) -> complete(subtype, value, hasRoom));
             return RawJson.object(stored);
         }
         if (!retired.isEmpty()) {
@@ -81,8 +97,10 @@ public final class StoredTypes {
         for (Field field : fieldsOf(type)) {
             byte[] value = stored.get(field.name());
             if (value != null) {
-                stored.put(field.name(), complete(field.type(), value));
-            } else if (field.fallback() != null && !field.fallback().equals("null")) {
+                stored.put(field.name(), complete(field.type(), value, hasRoom));
+            } else if (field.fallback() != null
+                    && !field.fallback().equals("null")
+                    && hasRoom.test(field.name().length() + field.fallback().length() + "\"\":,".length())) {
                 stored.put(field.name(), Json.utf8(field.fallback()));
             }
         }

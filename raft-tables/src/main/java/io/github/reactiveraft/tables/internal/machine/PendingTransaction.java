@@ -63,6 +63,9 @@ public final class PendingTransaction extends StateView implements Transaction {
     @Nullable
     Capacity capacity;
 
+    /** Whether a row that is replaced passes on the fields that only a later release knows. */
+    boolean keepsLaterFields = true;
+
     private @Nullable RandomGenerator random;
     private @Nullable RuntimeException mismatch;
     private volatile boolean isOver;
@@ -198,7 +201,7 @@ public final class PendingTransaction extends StateView implements Transaction {
 
     private byte[] withUnknownFields(TableDefinition table, @Nullable StoredRow old, byte[] json) {
         try {
-            return old != null && state.binding().hasUnknown() && isLive(old)
+            return old != null && keepsLaterFields && state.binding().hasUnknown() && isLive(old)
                     ? UnknownFields.carryOver(
                             table.values(), old.value(), json, state.binding().known())
                     : json;

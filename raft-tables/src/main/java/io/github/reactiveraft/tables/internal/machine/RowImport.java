@@ -37,6 +37,7 @@ final class RowImport {
     private final Import request;
     private final TableDefinition table;
     private final ShardScope shard;
+    private final ImportedValues values;
     private Import.Growth growth;
 
     /** Of the row whose transaction has run last. */
@@ -49,6 +50,7 @@ final class RowImport {
         this.request = request;
         this.table = table;
         this.shard = state.definition().scopeOfShard();
+        this.values = new ImportedValues(state, table.values());
         this.growth = request.dryRun().orElse(Import.Growth.NONE);
     }
 
@@ -80,7 +82,7 @@ final class RowImport {
             }
             Result result = resultOf(ended);
             results.add(result);
-            if (result.verdict() == Verdict.STOPPED) {
+            if (result.verdict() == Verdict.STOPPED || !draft.hasRoom(results.size())) {
                 break;
             }
         }
@@ -123,7 +125,17 @@ final class RowImport {
             }
             part = "value";
             type = table.values();
-            return put(key, type.decode(Json.utf8(row.value()), state.scope()), row.expiresAt());
+            PendingTransaction transaction = handlers.begin(false);
+            transaction.capacity = draft.capacity;
+            StoredRow old = transaction.liveRow(table, key).orElse(null);
+            ImportedValues.Value value = values.read(Json.utf8(row.value()), old);
+            long expiresAt = row.expiresAt().orElse(old == null ? SortedRows.NEVER : old.expiresAt());
+            Result notWritten = whyNotWritten(old, value, expiresAt);
+            if (notWritten != null) {
+                return ended(notWritten, null);
+            }
+            transaction.keepsLaterFields = value.keepsLaterFields();
+            return put(transaction, key, value.object(), expiresAt, old == null ? Verdict.INSERTED : Verdict.REPLACED);
         } catch (InvalidValueException invalid) {
             String path = invalid.path().startsWith(type.name())
                     ? invalid.path().substring(type.name().length())
@@ -132,48 +144,39 @@ final class RowImport {
         }
     }
 
-    private HandlerRunner.Ended put(Object key, Object value, Optional<Long> expiry) {
-        PendingTransaction transaction = handlers.begin(false);
-        transaction.capacity = draft.capacity;
-        StoredRow old = transaction.liveRow(table, key).orElse(null);
-        long expiresAt = expiry.orElse(old == null ? SortedRows.NEVER : old.expiresAt());
+    /** Null if the row is to be written. */
+    private @Nullable Result whyNotWritten(@Nullable StoredRow old, ImportedValues.Value value, long expiresAt) {
         if (expiresAt <= state.expiredUpTo()) {
-            return ended(Result.of(Verdict.EXPIRED), null);
+            return old != null && request.overwrite()
+                    ? Result.of(Verdict.BAD, "expiresAt", "it has passed, and an import removes no row")
+                    : Result.of(Verdict.EXPIRED);
         } else if (expiresAt != SortedRows.NEVER && expiresAt > PendingTransaction.LATEST.toEpochMilli()) {
-            return ended(
-                    Result.of(Verdict.BAD, "expiresAt", "it must not be after " + PendingTransaction.LATEST), null);
-        } else if (old != null && old.expiresAt() == expiresAt && hasValue(old, value)) {
-            return ended(Result.of(Verdict.UNCHANGED), null);
-        } else if (old != null && !request.overwrite()) {
-            return ended(Result.of(Verdict.EXISTS), null);
+            return Result.of(Verdict.BAD, "expiresAt", "it must not be after " + PendingTransaction.LATEST);
+        } else if (old == null) {
+            return null;
+        } else if (request.overwrite()) {
+            // The bytes count, because writing a row again is how it loses its retired fields.
+            return old.expiresAt() == expiresAt && Arrays.equals(old.value(), value.json())
+                    ? Result.of(Verdict.UNCHANGED)
+                    : null;
         }
+        List<String> differences = new ArrayList<>(values.differences(old, value));
+        if (old.expiresAt() != expiresAt) {
+            differences.add("its expiry");
+        }
+        return Result.of(
+                differences.isEmpty() ? Verdict.UNCHANGED : Verdict.EXISTS, "", String.join(", ", differences));
+    }
+
+    private HandlerRunner.Ended put(
+            PendingTransaction transaction, Object key, Object value, long expiresAt, Verdict verdict) {
         @SuppressWarnings("unchecked") // The key and the value were read with the table's own types.
         Table<Object, Object> untyped = (Table<Object, Object>) table.table();
         transaction.put(untyped, key, value, expiresAt);
         Commit commit = new Commit(transaction);
-        Verdict verdict = old == null ? Verdict.INSERTED : Verdict.REPLACED;
         return request.dryRun().isPresent()
                 ? tried(verdict, commit)
                 : ended(Result.of(verdict), commit).unless(draft.capacity.refusalOf(commit, null));
-    }
-
-    /** A stored row may have retired fields, or be one that this release cannot read and an import has to correct. */
-    private boolean hasValue(StoredRow row, Object value) {
-        byte[] json = table.values().encode(value, state.scope());
-        try {
-            return Arrays.equals(row.value(), json)
-                    || Arrays.equals(
-                            table.values()
-                                    .encode(
-                                            table.values()
-                                                    .decode(
-                                                            row.value(),
-                                                            state.binding().stored()),
-                                            state.scope()),
-                            json);
-        } catch (InvalidValueException unreadable) {
-            return false;
-        }
     }
 
     /** The state lacks the earlier rows of a dry run. So their growth is added here, and the caller compares them. */

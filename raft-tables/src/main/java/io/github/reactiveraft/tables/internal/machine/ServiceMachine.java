@@ -82,6 +82,7 @@ public final class ServiceMachine
     private Optional<ServiceMessage> nextSchemaMessage = Optional.empty();
 
     private long announcedRevision;
+    private boolean wasPaused;
 
     /** Applies a command that is in the log itself, as before feature level 2. */
     public interface Replay {
@@ -223,6 +224,12 @@ public final class ServiceMachine
                         "The migration " + migration + " is not over: run a release that still has it");
             }
         }
+        if (state.isPaused() && !wasPaused) {
+            LOG.warn(
+                    "service={} was restored paused: no timers, expiry or consumers run until 'raft service --resume'",
+                    definition.logName());
+        }
+        wasPaused = state.isPaused();
         logsWrites = state.log().isPresent();
         lacksMemory = Migrations.waitsForMemory(state);
         execution.publish(state);

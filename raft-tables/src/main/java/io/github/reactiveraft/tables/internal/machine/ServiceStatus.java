@@ -3,6 +3,7 @@ package io.github.reactiveraft.tables.internal.machine;
 import io.github.reactiveraft.api.session.ApplicationSwitch;
 import io.github.reactiveraft.api.session.LibraryFeature;
 import io.github.reactiveraft.tables.Table;
+import io.github.reactiveraft.tables.internal.json.Elements;
 import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
 import io.github.reactiveraft.tables.internal.schema.Definition;
 import io.github.reactiveraft.tables.internal.schema.OwnTables;
@@ -119,6 +120,12 @@ record ServiceStatus(ServiceState state, int version, Supplier<String> whyComman
                         .sum());
         slow.ifPresent(run ->
                 figures.putAll(Map.of("slow " + run.name(), run.duration().toMillis(), "slow-at", run.logTime())));
+        long retiredFields = schema.retired().stream()
+                .filter(name -> !Elements.owner(name).isEmpty() && !name.endsWith(Elements.DEFAULT))
+                .count();
+        if (retiredFields > 0) {
+            figures.put("retired-fields", retiredFields);
+        }
         if (state.isPaused()) {
             figures.put("paused", 1L);
         }

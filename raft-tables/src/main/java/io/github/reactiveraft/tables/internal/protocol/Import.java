@@ -59,7 +59,7 @@ public record Import(
         INSERTED,
         REPLACED,
         UNCHANGED,
-        /** The table has another row with this key. */
+        /** The table has another row with this key. The cause lists what differs. */
         EXISTS,
         EXPIRED,
         OTHER_SHARD,
