@@ -1,6 +1,7 @@
 package io.github.reactiveraft.cli.service;
 
 import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.internal.FailureReason;
 import io.github.reactiveraft.cli.connection.ClusterReport;
 import io.github.reactiveraft.cli.json.Json;
 import io.github.reactiveraft.cli.report.ExitCodes;
@@ -79,7 +80,10 @@ public final class ServiceStatusCommand extends ServiceCommand {
 
     private void resume(String group) {
         withService(group, (client, status) -> {
-            JsonText wasPaused = result(send(() -> client.submit(Signature.message(new BuiltIn.Resume()))));
+            // A release that does not know the command cannot run a paused service.
+            JsonText wasPaused = result(send(() -> client.submit(Signature.message(new BuiltIn.Resume()))
+                    .onErrorReturn(
+                            FailureReason.UNKNOWN_BUILT_IN::isReasonOf, ServiceMessage.of("{\"result\":false}"))));
             tell(
                     wasPaused.text().equals("true")
                             ? "Resumed: timers, expiry and consumers run now"

@@ -80,8 +80,8 @@ final class Imports {
     }
 
     void started(HostedReplica replica) {
-        if (replica.imported().isPending() && isCopy(replica) && hasOtherStates(replica)) {
-            replica.imported().spareOthers();
+        if (replica.imported().isPending() && hasOtherStates(replica)) {
+            replica.imported().spareOthers(isCopy(replica));
         }
     }
 

@@ -82,6 +82,17 @@ class RestoreMemoryTest {
     }
 
     @Seeds(1)
+    void tinyCopyIsRestoredOnAHostThatIsFullAlready(RaftClusters clusters) {
+        HostCluster hosts = hosts(clusters, 1);
+        ByteBuffer backup = filled(hosts, spec("tiny", "h1"), 0);
+        filled(hosts, spec("large", "h1"), 120);
+
+        restore(hosts, backup, spec("copy", "h1"));
+
+        assertThat(status(hosts, "copy").clusterId()).isPresent();
+    }
+
+    @Seeds(1)
     void shardsAddUp(RaftClusters clusters) {
         HostCluster hosts = hosts(clusters, 1);
         ByteBuffer backup = filled(hosts, spec("a", "h1"), 10);

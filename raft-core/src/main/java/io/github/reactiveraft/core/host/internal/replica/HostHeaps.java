@@ -168,7 +168,7 @@ public final class HostHeaps {
         HeapReport report = reports.getOrDefault(host, HeapReport.NONE);
         long freeBytes = free(report).roomForImport(true);
         boolean hasStates = report.states().values().stream().anyMatch(state -> !state.isOnDisk());
-        return !host.equals(self) && hasStates && bytes > freeBytes
+        return !host.equals(self) && hasStates && bytes > Math.max(freeBytes, ImportLoad.SMALL_COPY_BYTES)
                 ? Optional.of(new Shortage(host, bytes, freeBytes))
                 : Optional.empty();
     }

@@ -1,6 +1,7 @@
 package io.github.reactiveraft.core.host.internal.replica;
 
 import io.github.reactiveraft.core.runtime.internal.group.HeapAccount;
+import io.github.reactiveraft.core.runtime.internal.group.ProcessHeap;
 import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.AtomicLong;
 import reactor.core.publisher.Flux;
@@ -13,11 +14,15 @@ import reactor.core.publisher.Mono;
  */
 public final class ImportLoad {
 
+    /** So small a copy costs the other groups no room worth mentioning, even if they have none left. */
+    static final long SMALL_COPY_BYTES = 1 << 20;
+
     private final HeapAccount heap;
     private final AtomicLong readBytes = new AtomicLong();
     private volatile long snapshotBytes;
     private volatile boolean isPending;
-    private volatile boolean sparesOthers;
+    private volatile boolean hasNeighbours;
+    private volatile boolean isCopy;
     private volatile boolean hasStopped;
 
     ImportLoad(HeapAccount heap, boolean isImported) {
@@ -33,16 +38,20 @@ public final class ImportLoad {
     /** Nothing limits the state any more but the rules for all replicas. */
     public void accept() {
         isPending = false;
+        heap.importing(false);
     }
 
-    /** The other groups of the host must still have room for writes afterwards. */
-    public void spareOthers() {
-        sparesOthers = true;
+    /** Other groups have states on this heap. After a copy, they must still have room for writes. */
+    public void spareOthers(boolean isOfCopy) {
+        hasNeighbours = true;
+        isCopy = isOfCopy;
     }
 
     /** How many more bytes the state may take; negative if it has taken too many. */
     public long room() {
-        return heap.process().free().roomForImport(sparesOthers);
+        ProcessHeap process = heap.process();
+        long inBudget = process.free().roomForImport(isCopy && heap.stateBytes() > SMALL_COPY_BYTES);
+        return Math.min(process.roomBeforeExhaustion(), hasNeighbours ? inBudget : Long.MAX_VALUE);
     }
 
     /** Whether the state does not fit, which is final if chunks were held back. */
@@ -61,6 +70,7 @@ public final class ImportLoad {
         if (!isPending()) {
             return chunks;
         }
+        heap.importing(true);
         snapshotBytes = byteCount;
         AtomicLong givenBytes = new AtomicLong();
         return chunks.concatMap(chunk -> next(chunk, givenBytes), 0).doOnComplete(() -> readBytes.set(byteCount));

@@ -25,6 +25,7 @@ public final class HeapAccount implements HeapBudget {
     private volatile boolean isUsed;
     private volatile boolean isOnDisk;
     private volatile boolean isQuotaFull;
+    private volatile boolean isImporting;
     private volatile long stateBytes;
     private volatile long snapshotBytes;
     private volatile @Nullable Admission admitted;
@@ -90,10 +91,15 @@ public final class HeapAccount implements HeapBudget {
     @Override
     public void restored(long bytes) {
         resize(bytes);
-        if (heap.isExhausted()) {
+        if (!isImporting && heap.isExhausted()) {
             throw new IllegalStateException("The snapshot does not fit into a heap of " + (heap.heapBytes >> 20)
                     + " MiB, and is unharmed: " + REMEDY);
         }
+    }
+
+    /** While this is true, the host stops a state that does not fit, so that its replica does not fail. */
+    public void importing(boolean isWatched) {
+        isImporting = isWatched;
     }
 
     public synchronized void keepsReplies(long bytes) {

@@ -78,11 +78,15 @@ public final class ProcessHeap {
         return Grant.of(budgetBytes(), usedBytes());
     }
 
+    /** How much more the states may take before the process could run out of memory. */
+    public long roomBeforeExhaustion() {
+        return Math.max(budgetBytes() / 10 * 8, Math.min(heapBytes / 20 * 17, heapBytes - 56 * MIB)) - usedBytes();
+    }
+
     /** Sizes are estimates, and whatever fits has to open. So the JVM must confirm that the heap is almost full. */
     boolean isExhausted() {
         Runtime jvm = Runtime.getRuntime();
-        return usedBytes() > Math.max(budgetBytes() / 10 * 8, Math.min(heapBytes / 20 * 17, heapBytes - 56 * MIB))
-                && jvm.totalMemory() - jvm.freeMemory() > heapBytes / 4 * 3;
+        return roomBeforeExhaustion() < 0 && jvm.totalMemory() - jvm.freeMemory() > heapBytes / 4 * 3;
     }
 
     /** What a process lets a leader spend; see {@link io.github.reactiveraft.api.HeapBudget}. */
