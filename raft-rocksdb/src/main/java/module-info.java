@@ -3,6 +3,7 @@
  * {@code store=rocksdb}. To configure the store in code, begin with
  * {@link io.github.reactiveraft.rocksdb.RocksDbStore}.
  */
+@SuppressWarnings("NotJavadoc")
 open module io.github.reactiveraft.rocksdb {
     requires transitive io.github.reactiveraft.api;
     requires io.github.reactiveraft.tables;

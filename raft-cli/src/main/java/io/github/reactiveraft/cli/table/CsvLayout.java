@@ -42,7 +42,8 @@ record CsvLayout(int offset, int line, char separator, List<String> header) {
         for (int line = options.headerLine == null ? 1 : Math.max(1, options.headerLine);
                 line <= offsets.size();
                 line++) {
-            for (char separator : separators.toCharArray()) {
+            for (int choice = 0; choice < separators.length(); choice++) {
+                char separator = separators.charAt(choice);
                 List<String> cells = cellsAt(start, offsets.get(line - 1), separator);
                 long count = cells.stream()
                         .filter(cell -> CsvColumns.isKnown(cell, table, options))

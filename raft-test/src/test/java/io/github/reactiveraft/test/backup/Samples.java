@@ -39,7 +39,7 @@ final class Samples {
         if (id != null) {
             SnapshotHeaderCollector start = new SnapshotHeaderCollector();
             start.take(state);
-            state = start.with(ClusterIdentity.of(id));
+            state = start.with(ClusterIdentity.of(id), 1);
         }
         return backup(new BackupHeader(100, new EntryId(3, index), 5, "c", "g", false), Bytes.copyOf(state));
     }

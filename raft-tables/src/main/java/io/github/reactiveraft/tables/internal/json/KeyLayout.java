@@ -39,7 +39,7 @@ public final class KeyLayout {
         name = isField ? tokens.remove() : "";
     }
 
-    /** @param description that of the table, which begins with the {@link KeyType#toString} of its keys */
+    /** Reads the description of a table, which begins with the {@link KeyType#toString} of its keys. */
     public static KeyLayout of(String description, Map<String, String> schema) {
         List<String> tokens =
                 TOKEN.matcher(description).results().map(MatchResult::group).toList();
