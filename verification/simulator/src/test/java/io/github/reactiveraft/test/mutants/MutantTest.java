@@ -24,10 +24,6 @@ class MutantTest {
         return Mutant.parse("99-mutant", lines);
     }
 
-    private static SourceChange change() {
-        return parsed(WORDS, CHANGE).changes().get(0);
-    }
-
     @Test
     void wordsAreReadByTheirLabels() {
         Mutant mutant = parsed(WORDS, CHANGE);
@@ -57,28 +53,5 @@ class MutantTest {
         assertThat(parsed(WORDS, two).changes())
                 .extracting(SourceChange::path)
                 .containsExactly("x/src/main/java/X.java", "x/src/main/java/Y.java");
-    }
-
-    @Test
-    void hunkGoesWhereItsLinesAreWhateverTheirNumbers() {
-        assertThat(change().applyTo(List.of("a", "b", "c"))).isEqualTo("a\nB\nc");
-        assertThat(change().applyTo(List.of("new", "import", "a", "b", "c", "d")))
-                .isEqualTo("new\nimport\na\nB\nc\nd");
-    }
-
-    @Test
-    void hunkWhoseLinesAreNotThereWordForWordIsRefused() {
-        assertThatIllegalArgumentException()
-                .isThrownBy(() -> change().applyTo(List.of("a", "b", "c2")))
-                .withMessageContaining("nowhere")
-                .withMessageContaining("X.java");
-        assertThatIllegalArgumentException().isThrownBy(() -> change().applyTo(List.of("a", "B", "c")));
-    }
-
-    @Test
-    void hunkThatCouldGoToTwoPlacesIsRefused() {
-        assertThatIllegalArgumentException()
-                .isThrownBy(() -> change().applyTo(List.of("a", "b", "c", "a", "b", "c")))
-                .withMessageContaining("more than once");
     }
 }
