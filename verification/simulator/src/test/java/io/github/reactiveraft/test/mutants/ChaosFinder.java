@@ -23,7 +23,7 @@ record ChaosFinder(int seedCount, int pointEvery, Duration timeout) implements F
 
     @Override
     public List<String> command(Mutant mutant) {
-        return seedCount == 0
+        return seedCount == 0 || !mutant.isForSimulator()
                 ? List.of()
                 : List.of(MAIN_CLASS, Integer.toString(seedCount), Integer.toString(pointEvery));
     }

@@ -12,7 +12,7 @@ interface Finder {
     /** What it is called in the table. */
     String name();
 
-    /** Main class and arguments to look for this mutant with; empty if there is no point in looking. */
+    /** Main class and arguments to look for this mutant with; empty if this finder need not find it. */
     List<String> command(Mutant mutant);
 
     /** How long it may take. Whoever takes longer fails: a slow machine looks no different from a bug that hangs. */

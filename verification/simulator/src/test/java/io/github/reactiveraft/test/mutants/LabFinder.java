@@ -21,9 +21,6 @@ record LabFinder(long seedCount, Duration timeout) implements Finder {
 
     @Override
     public List<String> command(Mutant mutant) {
-        // The lab keeps its logs in memory, so what it runs of the storage package is next to nothing.
-        boolean isInvisible =
-                mutant.changes().stream().allMatch(change -> change.path().contains("/storage/"));
-        return seedCount == 0 || isInvisible ? List.of() : List.of(MAIN_CLASS, Long.toString(seedCount));
+        return seedCount == 0 || !mutant.isForLab() ? List.of() : List.of(MAIN_CLASS, Long.toString(seedCount));
     }
 }

@@ -8,13 +8,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
  * A planted bug: a patch of the production code with some words in front that say what it breaks.
  *
  * <p>The words are labelled {@code Broken:}, {@code Stands for:} and {@code Caught by:}, and may go on over several
- * lines. A mutant that no simulation can see names under {@code Killed-by:} the test classes that go red.
+ * lines. Further labels say what finds it, and the sweep checks each of them; the README beside the patches lists them.
  *
  * @param name the file's name without its ending
  * @param labels the words by their labels
@@ -29,6 +30,9 @@ record Mutant(String name, SortedMap<String, String> labels, List<SourceChange> 
     private static final String BROKEN = "Broken";
     private static final List<String> REQUIRED = List.of(BROKEN, "Stands for", "Caught by");
     private static final String KILLED_BY = "Killed-by";
+    private static final String FOUND_BY = "Found by";
+    private static final Pattern SIMULATOR = Pattern.compile("(?<!not )\\bthe (simulator|seeds)\\b");
+    private static final Pattern LAB = Pattern.compile("(?<!not )\\bthe labs?\\b");
 
     Mutant {
         if (!labels.keySet().containsAll(REQUIRED)) {
@@ -97,10 +101,26 @@ record Mutant(String name, SortedMap<String, String> labels, List<SourceChange> 
         return labels.getOrDefault(BROKEN, "");
     }
 
-    /** The test classes that are known to go red; empty if a simulation is to find it. */
+    /** The test classes that are known to go red; empty if only a simulation is to find it. */
     List<String> killedBy() {
         String classes = labels.getOrDefault(KILLED_BY, "").strip();
         return classes.isEmpty() ? List.of() : List.of(classes.split("[,\\s]+", -1));
+    }
+
+    /** Whether the simulator must find it: the patch says so, or names neither a lab nor a test. */
+    boolean isForSimulator() {
+        return claims(SIMULATOR) || (!isForLab() && killedBy().isEmpty());
+    }
+
+    /** Whether the patch says that a lab finds it. */
+    boolean isForLab() {
+        return claims(LAB);
+    }
+
+    /** What follows a colon is an explanation, which may mention a finder that misses the bug. */
+    private boolean claims(Pattern finder) {
+        return finder.matcher(labels.getOrDefault(FOUND_BY, "").split(":", 2)[0])
+                .find();
     }
 
     /** The changed files as they would be, by their path in the project. */

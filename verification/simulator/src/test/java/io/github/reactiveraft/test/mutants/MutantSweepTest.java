@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Every planted bug is found: {@code mvnw -Psweep verify}. Prints a table of who finds it and after how much. What a
- * finder printed stands in {@code target/mutants}.
+ * Every planted bug is found by all that its patch names: {@code mvnw -Psweep verify}. Prints a table of who finds it
+ * and after how much. What a finder printed stands in {@code target/mutants}.
  *
  * <p>{@code -Dmutants=regex} picks some of them; {@code -Dmutants.seeds} says how many seeds the simulator tries at
  * most, {@code -Dmutants.points} of how many crash points it takes one, {@code -Dmutants.lab} how many seeds the lab
@@ -27,8 +27,9 @@ class MutantSweepTest {
 
     private static final Path WORK_DIRECTORY = Path.of("target", "mutants").toAbsolutePath();
     private static final Duration TIMEOUT = Duration.ofHours(1);
+    private static final String REPEAT = "./mvnw -Psweep -pl verification/simulator -am test -Dtest=MutantSweepTest"
+            + " -Dsurefire.failIfNoSpecifiedTests=false -Dmutants=";
 
-    /** The one that knows least of what it looks for goes first. */
     private static List<Finder> finders() {
         return List.of(
                 new ChaosFinder(
@@ -52,51 +53,58 @@ class MutantSweepTest {
     /** Otherwise whatever they say of a mutant would mean nothing. */
     @Test
     void withoutAMutantNothingIsFound() {
-        List<String> classes = mutants().stream()
-                .flatMap(mutant -> mutant.killedBy().stream())
-                .distinct()
-                .toList();
+        List<Mutant> mutants = mutants();
         Overlay nothing = Overlay.empty("nothing", WORK_DIRECTORY);
 
         for (Finder finder : finders()) {
-            List<String> command = finder instanceof TestFinder && !classes.isEmpty()
-                    ? TestFinder.command(classes)
-                    : finder.command(mutants().get(0));
-            assertThat(command.isEmpty() ? Optional.empty() : ChildJvm.run(finder, command, nothing))
+            assertThat(commandForAll(finder, mutants).flatMap(command -> ChildJvm.run(finder, command, nothing)))
                     .as(finder.name())
                     .isEmpty();
         }
     }
 
+    /** A simulation is the same for each mutant, and the tests of all mutants can share a virtual machine. */
+    private static Optional<List<String>> commandForAll(Finder finder, List<Mutant> mutants) {
+        List<String> classes = mutants.stream()
+                .flatMap(mutant -> mutant.killedBy().stream())
+                .distinct()
+                .toList();
+        return mutants.stream()
+                .map(finder::command)
+                .filter(command -> !command.isEmpty())
+                .findFirst()
+                .map(command -> finder instanceof TestFinder ? TestFinder.command(classes) : command);
+    }
+
     @Test
-    void everyMutantIsFound() {
-        List<String> missed = new ArrayList<>();
+    void everyMutantIsFoundByAllThatItNames() {
+        List<String> misses = new ArrayList<>();
         List<String> heads = List.of("mutant", "what it breaks", "found by");
         printRow(heads);
         printRow(heads.stream().map(head -> "---").toList());
         try (PlainCompiler compiler = new PlainCompiler()) {
             for (Mutant mutant : mutants()) {
-                if (!isFound(mutant, Overlay.of(mutant, compiler, WORK_DIRECTORY))) {
-                    missed.add(mutant.name());
+                Overlay overlay = Overlay.of(mutant, compiler, WORK_DIRECTORY);
+                for (Finder finder : finders()) {
+                    missOf(finder, mutant, overlay).ifPresent(misses::add);
                 }
             }
         }
 
-        assertThat(missed).isEmpty();
+        assertThat(misses).withFailMessage(String.join("\n", misses)).isEmpty();
     }
 
-    /** The tests that a patch names must find it. The simulations search for the others, until one succeeds. */
-    private static boolean isFound(Mutant mutant, Overlay overlay) {
-        for (Finder finder : mutant.killedBy().isEmpty() ? finders() : List.<Finder>of(new TestFinder(TIMEOUT))) {
-            List<String> command = finder.command(mutant);
-            Optional<String> found = command.isEmpty() ? Optional.empty() : ChildJvm.run(finder, command, overlay);
-            if (found.isPresent()) {
-                printRow(List.of(mutant.name(), mutant.broken(), finder.name() + ": " + found.get()));
-                return true;
-            }
+    /** Runs the finder if the mutant names it, and says how to repeat that if it finds nothing. */
+    private static Optional<String> missOf(Finder finder, Mutant mutant, Overlay overlay) {
+        List<String> command = finder.command(mutant);
+        if (command.isEmpty()) {
+            return Optional.empty();
         }
-        printRow(List.of(mutant.name(), mutant.broken(), "nothing"));
-        return false;
+        Optional<String> found = ChildJvm.run(finder, command, overlay);
+        printRow(List.of(mutant.name(), mutant.broken(), finder.name() + ": " + found.orElse("MISSED")));
+        return found.isPresent()
+                ? Optional.empty()
+                : Optional.of(mutant + " was missed by " + finder.name() + ". To repeat: " + REPEAT + mutant);
     }
 
     private static void printRow(List<String> cells) {

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class MutantTest {
 
@@ -43,6 +45,31 @@ class MutantTest {
                 .withMessageContaining("Broken");
         assertThatIllegalArgumentException().isThrownBy(() -> parsed(WORDS, List.of()));
         assertThatIllegalArgumentException().isThrownBy(() -> parsed(WORDS, CHANGE.subList(0, 2)));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            the simulator: a write is twice in the log.                                 | true  | false
+            the seeds with deploys.                                                     | true  | false
+            its directed test, and the simulator in the seeds with mistakes.            | true  | false
+            the simulator and the lab in kvUnreliable.                                  | true  | true
+            its directed test, and the lab in kvOnePartition.                           | false | true
+            its directed test, not the simulator: the simulator has no such read error. | false | false
+            """)
+    void simulationsGetWhatClaimsThemEvenIfItNamesTests(String foundBy, boolean isForSimulator, boolean isForLab) {
+        List<String> words = new ArrayList<>(WORDS);
+        words.add("Found by: " + foundBy);
+
+        Mutant mutant = parsed(words, CHANGE);
+
+        assertThat(mutant.isForSimulator()).isEqualTo(isForSimulator);
+        assertThat(mutant.isForLab()).isEqualTo(isForLab);
+    }
+
+    @Test
+    void simulatorGetsWhatNamesNoFinder() {
+        assertThat(parsed(WORDS.subList(0, 4), CHANGE).isForSimulator()).isTrue();
+        assertThat(parsed(WORDS, CHANGE).isForSimulator()).isFalse();
     }
 
     @Test
