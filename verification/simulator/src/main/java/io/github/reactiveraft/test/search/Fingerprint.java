@@ -138,7 +138,7 @@ final class Fingerprint {
     }
 
     /** The library's modules are open, so their private fields may be read. */
-    private static VarHandle handleOf(Field field) {
+    static VarHandle handleOf(Field field) {
         try {
             return MethodHandles.privateLookupIn(field.getDeclaringClass(), MethodHandles.lookup())
                     .unreflectVarHandle(field);

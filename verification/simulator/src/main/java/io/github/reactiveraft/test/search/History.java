@@ -56,7 +56,7 @@ record History(Map<Long, NodeId> leaders, List<Entry> committed, List<Long> comm
         return this;
     }
 
-    private History afterElection(MemberState member) {
+    History afterElection(MemberState member) {
         Map<Long, NodeId> more = new TreeMap<>(leaders);
         NodeId earlier = more.put(member.term(), member.name());
         if (earlier != null) {

@@ -1,6 +1,5 @@
 package io.github.reactiveraft.test.search;
 
-import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.core.protocol.Effect;
 import io.github.reactiveraft.core.protocol.InvariantViolation;
 import java.util.HashMap;
@@ -31,11 +30,7 @@ final class MemberGraph {
         this.bounds = bounds;
     }
 
-    Vertex start(NodeId name, Disk disk) {
-        return vertexOf(new MemberDriver(MemberState.start(name, disk)));
-    }
-
-    private Vertex vertexOf(MemberDriver driver) {
+    Vertex vertexOf(MemberDriver driver) {
         MemberState state = driver.state();
         long finishedWrites = state.recording().finishedWrites();
         return vertices.computeIfAbsent(

@@ -34,7 +34,21 @@ final class SafetyChecks {
         if (former.votedFor() != null && !keepsVote(after.disk(), former.term(), former.votedFor())) {
             throw new Violation("Durability", after.name() + " takes back its vote in term " + former.term());
         }
+        if (!before.isLeader() && after.isLeader()) {
+            checkNewLeader(after);
+        }
         checkMembership(after);
+    }
+
+    /** A matchIndex from an earlier leadership would do harm only after a third election, which no plan allows. */
+    private static void checkNewLeader(MemberState leader) {
+        MatchIndexes.of(leader.recording().replay()).forEach((peer, index) -> {
+            if (index > 0) {
+                throw new Violation(
+                        "Fresh Acknowledgements",
+                        leader.name() + " begins to lead with matchIndex " + index + " for " + peer);
+            }
+        });
     }
 
     /**

@@ -12,16 +12,19 @@ import io.github.reactiveraft.api.model.EntryId;
 import io.github.reactiveraft.api.model.HardState;
 import io.github.reactiveraft.api.model.Incarnation;
 import io.github.reactiveraft.api.model.Membership;
+import io.github.reactiveraft.api.model.RaftResponse;
 import io.github.reactiveraft.api.model.SnapshotMeta;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The three disks from which a search starts. Each is a state that a correct cluster can reach, but often only in more
- * steps than a search could take. All but the empty ones have the cluster's id, and a snapshot of entry 1/1.
+ * steps than a search could take. All but the empty ones have the cluster's id, and a snapshot of at least 1/1.
  */
 public final class Scenario {
 
@@ -31,16 +34,33 @@ public final class Scenario {
     private final List<Disk> disks;
     private final int commitIndex;
 
+    /** What members have done since their start. This saves elections, each of which multiplies the states. */
+    private final Map<NodeId, Consumer<MemberDriver>> openings;
+
     /** @param commitIndex up to where the log of A was committed before the search begins */
     private Scenario(String name, int commitIndex, Disk... disks) {
+        this(name, commitIndex, List.of(disks), Map.of());
+    }
+
+    private Scenario(String name, int commitIndex, List<Disk> disks, Map<NodeId, Consumer<MemberDriver>> openings) {
         this.name = name;
         this.commitIndex = commitIndex;
-        this.disks = List.of(disks);
+        this.disks = disks;
+        this.openings = openings;
     }
 
     /** Returns all scenarios. */
     public static List<Scenario> all() {
-        return List.of(empty(), equalLogs(), differingLogs(), figure8(), joint(), snapshot(), damagedLog());
+        return List.of(
+                empty(),
+                equalLogs(),
+                contested(),
+                differingLogs(),
+                figure8(),
+                joint(),
+                growing(),
+                snapshot(),
+                damagedLog());
     }
 
     /**
@@ -66,6 +86,12 @@ public final class Scenario {
         return new Scenario("equal-logs", 1, prepare(A, 2, A), prepare(B, 2, B), prepare(C, 2, C));
     }
 
+    /** The logs were equal. Then C elected B in term 3, and A became a candidate in term 4. */
+    static Scenario contested() {
+        List<Disk> disks = List.of(prepare(A, 3, null), prepare(B, 2, B), prepare(C, 3, B));
+        return new Scenario("contested", 1, disks, contest());
+    }
+
     /** C led term 1 and appended two commands that nobody received. Then A committed 2/2 with B. */
     static Scenario differingLogs() {
         return new Scenario(
@@ -87,6 +113,26 @@ public final class Scenario {
         return new Scenario("joint", 1, prepare(A, 1, A, joint), prepare(B, 1, A), prepare(C, 1, A));
     }
 
+    /**
+     * B became the only voter, and began to make A and C voters again. A led term 2, and appended the end of that
+     * change, which nobody received. Then C elected B in term 3, and A became a candidate in term 4. B alone is a
+     * majority of the old voters, and A and C are a majority of the new ones.
+     */
+    static Scenario growing() {
+        Membership alone = Names.voters(B);
+        Membership joint = Names.joint(alone, ALL_VOTE);
+        List<Entry> committed =
+                List.of(noop(1), change(1, Names.joint(ALL_VOTE, alone)), change(1, alone), change(1, joint), noop(2));
+        List<Entry> ended = Stream.concat(committed.stream(), Stream.of(change(2, ALL_VOTE)))
+                .toList();
+        SnapshotMeta snapshot = new SnapshotMeta(new EntryId(2, committed.size()), 0, joint);
+        List<Disk> disks = List.of(
+                new Disk(true, hardState(A, 3, null), snapshot, ended, EntryId.NONE),
+                new Disk(true, hardState(B, 2, A), snapshot, committed, EntryId.NONE),
+                new Disk(true, hardState(C, 3, B), snapshot, committed, EntryId.NONE));
+        return new Scenario("growing", committed.size(), disks, contest());
+    }
+
     /** A has committed 2/2 with B, and has replaced it by a snapshot. C has another entry at that index. */
     static Scenario snapshot() {
         Disk whole = prepare(A, 2, A, noop(2));
@@ -102,25 +148,54 @@ public final class Scenario {
         return new Scenario("damaged-log", 2, prepare(A, 1, A, command(1)), damaged, prepare(C, 1, A));
     }
 
+    /** B wins term 3 with the vote that the disk of C must have, and A begins the next election. */
+    private static Map<NodeId, Consumer<MemberDriver>> contest() {
+        Consumer<MemberDriver> win = driver -> {
+            driver.winPreVote();
+            driver.finishAllWrites();
+            driver.receive(new Message.Answer(C, B, 3, 0, 0, new RaftResponse.VoteReply(3, true)));
+        };
+        return Map.of(A, MemberDriver::winPreVote, B, win);
+    }
+
     private static Disk prepare(NodeId self, long term, @Nullable NodeId votedFor, Entry... afterFirst) {
-        SortedMap<NodeId, Incarnation> met = new TreeMap<>();
-        Names.peersOf(self).forEach(peer -> met.put(peer, Names.INCARNATION));
         List<Entry> log =
                 Stream.concat(Stream.of(noop(1)), Stream.of(afterFirst)).toList();
         return new Disk(
                 true,
-                new HardState(term, votedFor, met),
+                hardState(self, term, votedFor),
                 new SnapshotMeta(new EntryId(1, 1), 0, ALL_VOTE),
                 log,
                 EntryId.NONE);
     }
 
-    Disk disk(NodeId member) {
-        return disks.get(Names.indexOf(member));
+    private static HardState hardState(NodeId self, long term, @Nullable NodeId votedFor) {
+        SortedMap<NodeId, Incarnation> met = new TreeMap<>();
+        Names.peersOf(self).forEach(peer -> met.put(peer, Names.INCARNATION));
+        return new HardState(term, votedFor, met);
     }
 
-    List<Entry> committed() {
-        return disk(A).log().subList(0, commitIndex);
+    MemberDriver start(NodeId member) {
+        MemberDriver driver = new MemberDriver(MemberState.start(member, disk(member)));
+        openings.getOrDefault(member, idle -> {}).accept(driver);
+        driver.finishAllWrites();
+        return driver;
+    }
+
+    /** What has happened before the search begins. */
+    History history() {
+        History history = History.of(disk(A).log().subList(0, commitIndex));
+        for (NodeId name : Names.ALL) {
+            MemberState member = start(name).state();
+            if (member.isLeader()) {
+                history = history.afterElection(member);
+            }
+        }
+        return history;
+    }
+
+    Disk disk(NodeId member) {
+        return disks.get(Names.indexOf(member));
     }
 
     @Override

@@ -32,11 +32,9 @@ public final class Search {
     private Search(SearchPlan plan, LongConsumer progress) {
         Scenario scenario = plan.scenario();
         MemberGraph graph = new MemberGraph(plan.bounds());
-        List<MemberGraph.Vertex> members = Names.ALL.stream()
-                .map(name -> graph.start(name, scenario.disk(name)))
-                .toList();
-        this.first =
-                new ClusterState(members, List.of(), new Hashed<>(History.of(scenario.committed())), plan.bounds());
+        List<MemberGraph.Vertex> members =
+                Names.ALL.stream().map(scenario::start).map(graph::vertexOf).toList();
+        this.first = new ClusterState(members, List.of(), new Hashed<>(scenario.history()), plan.bounds());
         this.progress = progress;
     }
 

@@ -52,10 +52,12 @@ public record SearchPlan(Scenario scenario, Bounds bounds) {
                 from(Scenario.equalLogs()).with(MESSAGES, 2).with(COMMANDS, 1).with(READS, 1),
                 from(Scenario.equalLogs()).with(TRANSFERS, 1),
                 from(Scenario.equalLogs()).with(CHANGES, 2),
+                from(Scenario.contested()).with(ELECTIONS, 0).with(COMMANDS, 1).with(CRASHES, 1),
                 from(Scenario.differingLogs()).with(WRITES, 2).with(CRASHES, 1),
                 from(Scenario.figure8()).with(ELECTIONS, 2),
                 from(Scenario.joint()).with(ELECTIONS, 2),
                 from(Scenario.joint()).with(CHANGES, 1).with(SNAPSHOTS, 1),
+                from(Scenario.growing()).with(ELECTIONS, 0).with(CHANGES, 1),
                 from(Scenario.snapshot()).with(WRITES, 1).with(CRASHES, 1).with(SNAPSHOTS, 1),
                 from(Scenario.damagedLog()).with(WRITES, 1).with(CRASHES, 1));
     }

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -54,6 +55,14 @@ record Mutant(String name, SortedMap<String, String> labels, List<SourceChange> 
         } catch (IOException unreadable) {
             throw new UncheckedIOException(unreadable);
         }
+    }
+
+    /** Those whose names match {@code -Dmutants}, or all of them. */
+    static List<Mutant> chosen() {
+        Pattern chosen = Pattern.compile(System.getProperty("mutants", ".*"));
+        return all().stream()
+                .filter(mutant -> chosen.matcher(mutant.name()).find())
+                .toList();
     }
 
     static Mutant named(String name) {
@@ -115,6 +124,11 @@ record Mutant(String name, SortedMap<String, String> labels, List<SourceChange> 
     /** Whether the patch says that a lab finds it. */
     boolean isForLab() {
         return claims(LAB);
+    }
+
+    /** The exhaustive search that must find it, if the patch names one. */
+    Optional<SearchFinder> search() {
+        return Optional.ofNullable(labels.get("Search")).map(SearchFinder::parse);
     }
 
     /** What follows a colon is an explanation, which may mention a finder that misses the bug. */

@@ -3,6 +3,8 @@ package io.github.reactiveraft.test.mutants;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -34,6 +36,23 @@ class MutantPatchesTest {
     void everyMutantApplies() {
         assertThat(Mutant.all())
                 .allSatisfy(mutant -> assertThatCode(mutant::mutated).doesNotThrowAnyException());
+    }
+
+    @Test
+    void manualCountsTheProtocolBugsThatTheSearchFinds() throws IOException {
+        List<Mutant> inProtocol = Mutant.all().stream()
+                .filter(mutant -> mutant.changes().stream()
+                        .anyMatch(change -> change.path().contains("/core/protocol/")))
+                .toList();
+        long foundCount = inProtocol.stream()
+                .filter(mutant -> mutant.search().isPresent())
+                .count();
+
+        assertThat(Files.readAllLines(Path.of("../../docs/internals/verification.md")))
+                .filteredOn(line -> line.startsWith("The search finds "))
+                .singleElement()
+                .asString()
+                .startsWith("The search finds " + foundCount + " of the " + inProtocol.size() + " planted bugs");
     }
 
     /** Every fourth one, with {@code -Dmutants.step=1} each. */

@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -38,13 +37,6 @@ class MutantSweepTest {
                 new TestFinder(TIMEOUT));
     }
 
-    private static List<Mutant> mutants() {
-        Pattern chosen = Pattern.compile(System.getProperty("mutants", ".*"));
-        return Mutant.all().stream()
-                .filter(mutant -> chosen.matcher(mutant.name()).find())
-                .toList();
-    }
-
     @BeforeAll
     static void compileRecipes() throws IOException {
         Overlay.compileRecipes(ChildJvm.RECIPES);
@@ -53,7 +45,7 @@ class MutantSweepTest {
     /** Otherwise whatever they say of a mutant would mean nothing. */
     @Test
     void withoutAMutantNothingIsFound() {
-        List<Mutant> mutants = mutants();
+        List<Mutant> mutants = Mutant.chosen();
         Overlay nothing = Overlay.empty("nothing", WORK_DIRECTORY);
 
         for (Finder finder : finders()) {
@@ -83,7 +75,7 @@ class MutantSweepTest {
         printRow(heads);
         printRow(heads.stream().map(head -> "---").toList());
         try (PlainCompiler compiler = new PlainCompiler()) {
-            for (Mutant mutant : mutants()) {
+            for (Mutant mutant : Mutant.chosen()) {
                 Overlay overlay = Overlay.of(mutant, compiler, WORK_DIRECTORY);
                 for (Finder finder : finders()) {
                     missOf(finder, mutant, overlay).ifPresent(misses::add);
