@@ -24,7 +24,8 @@ class SourceChangeTest {
             """;
 
     private static SourceChange change(String hunks) {
-        return SourceChange.parse(("--- a/X.java\n+++ b/X.java\n" + hunks).lines().toList());
+        return SourceChange.parse(
+                ("--- a/X.java\n+++ b/X.java\n" + hunks).lines().toList());
     }
 
     private static String applied(String hunks, String source) {
