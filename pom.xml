@@ -393,6 +393,8 @@
                                     <exclude>META-INF/*.RSA</exclude>
                                     <exclude>META-INF/INDEX.LIST</exclude>
                                     <exclude>META-INF/MANIFEST.MF</exclude>
+                                    <!-- The jars for two processors have the same names here. -->
+                                    <exclude>META-INF/maven/io.netty/*-native-*/**</exclude>
                                     <exclude>module-info.class</exclude>
                                     <exclude>META-INF/versions/*/module-info.class</exclude>
                                     <exclude>META-INF/versions/*/OSGI-INF/**</exclude>
