@@ -163,7 +163,6 @@
                                 <artifactItem>
                                     <groupId>org.xerial</groupId>
                                     <artifactId>sqlite-jdbc</artifactId>
-                                    <overWrite>true</overWrite>
                                 </artifactItem>
                             </artifactItems>
                             <outputDirectory>${project.basedir}/target</outputDirectory>

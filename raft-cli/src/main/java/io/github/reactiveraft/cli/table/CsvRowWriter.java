@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import de.siegmar.fastcsv.writer.CsvWriter;
 import de.siegmar.fastcsv.writer.QuoteStrategy;
 import io.github.reactiveraft.tables.internal.json.RawJson;
-import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.OutputStreamWriter;
@@ -32,7 +31,7 @@ final class CsvRowWriter implements RowWriter {
 
     CsvRowWriter(OutputStream target, char separator) {
         this.separator = separator;
-        this.out = new BufferedWriter(new OutputStreamWriter(target, UTF_8), 64 << 10);
+        this.out = new OutputStreamWriter(target, UTF_8);
         this.csv = CsvWriter.builder()
                 .fieldSeparator(separator)
                 .quoteStrategy(new QuoteStrategy() {
@@ -42,7 +41,6 @@ final class CsvRowWriter implements RowWriter {
                         return value.indexOf(',') >= 0 || value.indexOf(';') >= 0 || value.indexOf('\t') >= 0;
                     }
                 })
-                .bufferSize(0)
                 .build(out);
     }
 
@@ -101,7 +99,7 @@ final class CsvRowWriter implements RowWriter {
     @Override
     public void flush() {
         try {
-            out.flush();
+            csv.flush();
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }

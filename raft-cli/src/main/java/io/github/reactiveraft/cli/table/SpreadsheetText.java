@@ -1,6 +1,8 @@
 package io.github.reactiveraft.cli.table;
 
 import java.math.BigDecimal;
+import java.util.Locale;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
@@ -15,13 +17,29 @@ final class SpreadsheetText {
     /** With the full-width forms, which some spreadsheets accept too. */
     private static final String FORMULA_STARTS = "=+-@#\uFF1D\uFF0B\uFF0D\uFF20\uFEFF";
 
-    /**
-     * Digits with at most one word, as in "007", "1E5", "3 Mai" and "1.5 €"; or a month before digits, as in "SEPT2".
-     */
-    private static final Pattern CONVERTED =
-            Pattern.compile("(?iU)(?=\\P{L}*\\d)\\P{L}++(?:\\p{L}++\\P{L}*+)?(?:[ap]m|z)?"
-                    + "|(?:jan|feb|m[aä]r|apr|ma[iy]|jun|jul|aug|sep|o[ck]t|nov|de[cz])\\p{L}*+(?=\\P{L}*\\d)\\P{L}++(?:[ap]m)?"
-                    + "|(?:true|false|wahr|falsch|vrai|faux|verdadero|verdadeiro|falso|vero|waar|onwaar)\\s*");
+    /** Digits with at most one word, as in "007", "1E5", "3 Mai" and "1.5 €". */
+    private static final Pattern NUMBER_OR_DATE =
+            Pattern.compile("(?iU)(?=\\P{L}*\\d)\\P{L}++(?:\\p{L}++\\P{L}*+)?(?:[ap]m|z)?");
+
+    /** A word before digits, which is a date if the word is a month, as in "SEPT2". */
+    private static final Pattern WORD_AND_DIGITS = Pattern.compile("(?iU)\\p{L}++(?=\\P{L}*\\d)\\P{L}++(?:[ap]m)?");
+
+    private static final Set<String> MONTHS = Set.of(
+            "jan", "feb", "mar", "mär", "apr", "may", "mai", "jun", "jul", "aug", "sep", "oct", "okt", "nov", "dec",
+            "dez");
+    private static final Set<String> TRUTH_VALUES = Set.of(
+            "true",
+            "false",
+            "wahr",
+            "falsch",
+            "vrai",
+            "faux",
+            "verdadero",
+            "verdadeiro",
+            "falso",
+            "vero",
+            "waar",
+            "onwaar");
 
     private static final Pattern GROUPED = Pattern.compile("-?[1-9]\\d{0,2}\\.\\d{3}");
 
@@ -56,9 +74,16 @@ final class SpreadsheetText {
             return true;
         }
         char first = text.charAt(start);
+        String rest = text.substring(start);
+        if (Character.isLetter(first)) {
+            String lower = rest.stripTrailing().toLowerCase(Locale.ROOT);
+            return TRUTH_VALUES.contains(lower)
+                    || (MONTHS.contains(lower.substring(0, Math.min(3, lower.length())))
+                            && WORD_AND_DIGITS.matcher(rest).matches());
+        }
         return FORMULA_STARTS.indexOf(first) >= 0
                 || first <= ' '
                 || Character.isSpaceChar(first)
-                || CONVERTED.matcher(text).region(start, text.length()).matches();
+                || NUMBER_OR_DATE.matcher(rest).matches();
     }
 }

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,6 +42,9 @@ final class Times {
             .appendPattern("[ ][XXXXX][XX][X]['['VV']'][VV]")
             .toFormatter(Locale.ROOT)
             .withResolverStyle(ResolverStyle.STRICT);
+
+    private static final Pattern ISO_DATE = Pattern.compile("\\d{4}-\\d\\d-\\d\\d");
+    private static final Pattern FAR_YEAR = Pattern.compile("[-+]\\d{4,}-");
 
     private final List<DateTimeFormatter> given;
     private final @Nullable ZoneId zone;
@@ -77,8 +81,11 @@ final class Times {
 
     /** The value of one of the {@link #TYPES}, as Java writes it. */
     String read(String cell, String type) {
-        if (cell.matches("[-+]\\d{4,}-.*")) {
-            // Only programs write such years, and an Instant has more of them than a date.
+        if (FAR_YEAR.matcher(cell).lookingAt()
+                || (given.isEmpty()
+                        && type.equals("LocalDate")
+                        && ISO_DATE.matcher(cell).matches())) {
+            // The service reads these as they are. An Instant has more years than a date.
             return cell;
         }
         // The operator's formats come first, because 2026-03-04 may be meant as the third of April.
