@@ -18,7 +18,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.IntFunction;
+import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
@@ -40,24 +43,23 @@ final class LiveBackups implements AutoCloseable {
         this.shards = shards;
     }
 
-    /** Passes on the state of each shard in turn. Blocks. */
-    void read(SnapshotFrames.Listener listener, BackupProgress progress) {
+    /**
+     * Passes on the state of each shard in turn. Blocks.
+     *
+     * @param progress gets the bytes so far. Their total is not known, because a store on disk compresses its rows
+     */
+    void read(SnapshotFrames.Listener listener, LongConsumer progress) {
         openAll();
-        long total = readers.values().stream()
-                .mapToLong(reader -> reader.header().expectedBytes())
-                .sum();
-        long before = 0;
+        AtomicLong byteCount = new AtomicLong();
         for (BackupReader reader : readers.values()) {
-            long start = before;
-            long expected = reader.header().expectedBytes();
             SavedService state = new SavedService(listener);
+            Consumer<ByteBuffer> counter = chunk -> progress.accept(byteCount.addAndGet(chunk.remaining()));
             try {
-                reader.read(expected, state, (done, any) -> progress.advanced(start + Math.min(done, expected), total));
+                reader.read(reader.header().expectedBytes(), counter.andThen(state), BackupProgress.NONE);
             } catch (IOException broken) {
                 throw new UncheckedIOException("The rows could not be read: " + broken, broken);
             }
             state.finish();
-            before += expected;
         }
     }
 

@@ -35,6 +35,8 @@ import picocli.CommandLine.Parameters;
         footer = "It holds one row at a time. A row has a key of up to 4 KiB, and a value of up to 1 MiB of JSON.")
 final class TableExportCommand extends ServiceCommand {
 
+    private static final int PROGRESS_BYTES = 32 << 20;
+
     @Parameters(index = "0", paramLabel = "TABLE", converter = ExactText.class, description = "The table's name.")
     private String table = "";
 
@@ -81,6 +83,7 @@ final class TableExportCommand extends ServiceCommand {
     private @Nullable Path backup;
 
     private boolean isOfOneMoment = true;
+    private long toldBytes;
 
     private record Exported(String table, long rows, String logTime) {}
 
@@ -109,9 +112,16 @@ final class TableExportCommand extends ServiceCommand {
         }
         return withShards(shards -> export(shards.size(), rows -> {
             try (LiveBackups backups = new LiveBackups(shards)) {
-                backups.read(rows, progress("Exporting"));
+                backups.read(rows, byteCount -> tellProgress(rows, byteCount));
             }
         }));
+    }
+
+    private void tellProgress(RowSelection rows, long byteCount) {
+        if (byteCount - toldBytes >= PROGRESS_BYTES) {
+            toldBytes = byteCount;
+            tell("Exporting: " + rows.rowCount() + " rows, from " + (byteCount >> 20) + " MiB of the service's state");
+        }
     }
 
     /** No row of a damaged file may get out, so each file is read twice. */
