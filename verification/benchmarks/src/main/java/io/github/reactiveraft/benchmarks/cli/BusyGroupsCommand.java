@@ -17,9 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
 import picocli.CommandLine.Command;
@@ -35,10 +33,7 @@ final class BusyGroupsCommand extends HostScenario {
     private static final LoadSpec QUIET = LoadSpec.writes(PAYLOAD, 64).withRate(200);
     private static final Duration COUNTING_TIME = Duration.ofSeconds(3);
 
-    @Option(
-            names = "--system",
-            split = ",",
-            description = "Which. Ours and its releases take turns; each rival runs alone.")
+    @Option(names = "--system", split = ",", description = "Which, one after the other.")
     private List<String> systems = HOSTS;
 
     @Option(names = "--groups", split = ",", description = "The numbers of busy groups.")
@@ -64,8 +59,6 @@ final class BusyGroupsCommand extends HostScenario {
 
     private final GroupsPlot points = new GroupsPlot();
 
-    private record Turn(String system, Cluster cluster, LoadSpec load, SampleSeries series) {}
-
     @Override
     void run() throws IOException {
         requireHosts(systems, steps);
@@ -73,49 +66,21 @@ final class BusyGroupsCommand extends HostScenario {
                 flood == 0 || Collections.max(steps) > Groups.HOST_COUNT,
                 "The flood needs a host that leads two groups: end --groups with 4 or more, or pass --flood 0");
         Files.createDirectories(Objects.requireNonNull(plot.toAbsolutePath().getParent()));
-        requireBuilt(systems);
-        startAndMeasure(systems.stream().filter(Systems::isOwn).distinct().toList(), Map.of());
-        // The idle groups of a rival keep sending heartbeats, which would slow down the system whose turn it is.
-        systems.stream()
-                .filter(system -> !Systems.isOwn(system))
-                .forEach(rival -> startAndMeasure(List.of(rival), Map.of()));
+        onHosts(systems, Collections.max(concurrencies), this::measure);
         if (!points.isEmpty()) {
             Files.writeString(plot, points.svg());
             note("Written: " + plot);
         }
     }
 
-    /** Starts the hosts of the next system, and measures when all systems are running. */
-    private void startAndMeasure(List<String> together, Map<String, Groups> running) {
-        if (running.size() == together.size()) {
-            attempt(String.join(" or ", together), () -> measure(running));
-            return;
-        }
-        onHosts(List.of(together.get(running.size())), Collections.max(concurrencies), (system, hosted) -> {
-            Map<String, Groups> more = new LinkedHashMap<>(running);
-            more.put(system, hosted);
-            startAndMeasure(together, more);
-        });
-    }
-
-    private void measure(Map<String, Groups> running) {
+    private void measure(String system, Groups hosted) {
         for (int groups : steps) {
-            running.forEach((system, hosted) -> prepare(system, hosted, groups));
-            List<Turn> turns = new ArrayList<>();
-            for (LoadSpec load : loads()) {
-                running.forEach((system, hosted) -> {
-                    Cluster cluster = hosted.cluster();
-                    turns.add(new Turn(system, cluster, load, series(cluster, cluster.client(), load)));
-                });
-            }
-            SampleSeries.sampleInTurns(turns.stream().map(Turn::series).toList());
-            turns.forEach(turn -> report(turn, groups));
+            prepare(system, hosted, groups);
+            loads().forEach(load -> measure(system, hosted.cluster(), groups, load));
         }
-        running.forEach((system, hosted) -> {
-            if (flood > 0 && Systems.isOwn(system)) {
-                print(Result.of("system", system).with(isolation(hosted)));
-            }
-        });
+        if (flood > 0 && Systems.isOwn(system)) {
+            print(Result.of("system", system).with(isolation(hosted)));
+        }
     }
 
     private List<LoadSpec> loads() {
@@ -136,22 +101,20 @@ final class BusyGroupsCommand extends HostScenario {
                 this::note);
     }
 
-    private void report(Turn turn, int groups) {
-        print(Result.of("system", turn.system())
+    private void measure(String system, Cluster cluster, int groups, LoadSpec load) {
+        SampleSeries series = series(cluster, cluster.client(), load);
+        print(Result.of("system", system)
                 .with("groups", groups)
-                .with("inFlight", turn.load().inFlight())
-                .with(turn.series().figures())
-                .with(counts(turn.cluster(), turn.load())));
-        double perSecond = turn.series().perSecond();
-        if (turn.load().inFlight() == concurrencies.get(0) && !Double.isNaN(perSecond)) {
-            points.put(turn.system(), groups, Math.round(perSecond));
+                .with("inFlight", load.inFlight())
+                .with(series.figures())
+                .with(counts(cluster, load)));
+        if (load.inFlight() == concurrencies.get(0) && !Double.isNaN(series.perSecond())) {
+            points.put(system, groups, Math.round(series.perSecond()));
         }
     }
 
     /** The syncs and requests for a command. They get a load of their own, so that perf does not slow the samples. */
     private Result counts(Cluster cluster, LoadSpec point) {
-        // The groups have been idle during the turns of others.
-        cluster.load(point.lasting(settle()));
         LoadSpec load = point.lasting(COUNTING_TIME);
         double fromHosts = cluster.total("hosts");
         double fromClients = cluster.total("clients");
@@ -184,22 +147,16 @@ final class BusyGroupsCommand extends HostScenario {
         flooding.end();
         flooding.select(neighbours.subList(1, 2));
 
-        Result alone = quietFigures(cluster, quiet);
+        Result alone = series(cluster, quiet, QUIET).figures();
         flooding.begin(LoadSpec.writes(PAYLOAD, flood));
-        Result beside = quietFigures(cluster, quiet);
+        Result beside = series(cluster, quiet, QUIET).figures();
         Result flooded = flooding.end();
         check(flooded.number("wrongSumCount") == 0, "The sum of the flooded group is wrong: " + flooded.json());
         return Result.of("quietAlone", alone).with("quietBesideFlood", beside).with("flood", flooded);
     }
 
-    private Result quietFigures(Cluster cluster, Client quiet) {
-        SampleSeries series = series(cluster, quiet, QUIET);
-        SampleSeries.sampleInTurns(List.of(series));
-        return series.figures();
-    }
-
     private SampleSeries series(Cluster cluster, Client client, LoadSpec load) {
-        return new SampleSeries(sampleCount, () -> {
+        return SampleSeries.take(sampleCount, () -> {
             Measurement sample = cluster.load(client, load.after(settle()).lasting(Duration.ofSeconds(seconds)));
             String remark = sample.costs().isDisturbed() ? "; the machine had other work" : "";
             note("%s, %d in flight: %,.0f/s%s"

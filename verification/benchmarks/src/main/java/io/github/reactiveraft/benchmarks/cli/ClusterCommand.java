@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-@Command(name = "cluster", description = "Measures one system, or several in turns, and prints samples and medians.")
+@Command(name = "cluster", description = "Measures systems one at a time, and prints samples and medians.")
 final class ClusterCommand extends Comparison {
 
     @Option(names = "--system", split = ",", description = SYSTEMS)

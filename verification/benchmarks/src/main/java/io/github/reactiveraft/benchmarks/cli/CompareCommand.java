@@ -14,7 +14,7 @@ import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-@Command(name = "compare", description = "Measures the systems in turns, and writes the tables of a page.")
+@Command(name = "compare", description = "Measures the systems one at a time, and writes the tables of a page.")
 final class CompareCommand extends Comparison {
 
     private static final List<Point> POINTS = List.of(

@@ -12,24 +12,17 @@ import java.util.function.Supplier;
 /** The samples of one load. A sample that other work has disturbed is replaced, but its failed calls still count. */
 final class SampleSeries {
 
-    private final int wantedCount;
-    private final Supplier<Measurement> sampler;
     private final List<Measurement> samples = new ArrayList<>();
 
-    SampleSeries(int wantedCount, Supplier<Measurement> sampler) {
-        this.wantedCount = wantedCount;
-        this.sampler = sampler;
-    }
+    private SampleSeries() {}
 
-    /** Takes one sample of each series at a time, so that a slow minute of the machine affects all of them. */
-    static void sampleInTurns(List<SampleSeries> all) {
-        while (all.stream().anyMatch(SampleSeries::needsMore)) {
-            all.stream().filter(SampleSeries::needsMore).forEach(series -> series.samples.add(series.sampler.get()));
+    /** Samples until so many are undisturbed, or until the attempts are used up. */
+    static SampleSeries take(int wantedCount, Supplier<Measurement> sampler) {
+        SampleSeries series = new SampleSeries();
+        while (series.undisturbed().size() < wantedCount && series.samples.size() < Sampler.ATTEMPTS * wantedCount) {
+            series.samples.add(sampler.get());
         }
-    }
-
-    private boolean needsMore() {
-        return undisturbed().size() < wantedCount && samples.size() < Sampler.ATTEMPTS * wantedCount;
+        return series;
     }
 
     /** The slowest comes first. */

@@ -35,25 +35,19 @@ class SampleSeriesTest {
     }
 
     @Test
-    void seriesTakeTurnsAndReplaceDisturbedSamplesButKeepTheirFailures() {
-        Iterator<Measurement> machine = List.of(
-                        undisturbed(10), disturbed(7), undisturbed(20), undisturbed(100), undisturbed(200))
+    void disturbedSamplesAreReplacedButTheirFailuresCount() {
+        Iterator<Measurement> machine = List.of(undisturbed(100), disturbed(7), undisturbed(200), undisturbed(900))
                 .iterator();
-        SampleSeries first = new SampleSeries(2, machine::next);
-        SampleSeries second = new SampleSeries(2, machine::next);
 
-        SampleSeries.sampleInTurns(List.of(first, second));
+        SampleSeries series = SampleSeries.take(2, machine::next);
 
-        assertThat(first.perSecond()).isEqualTo(15);
-        assertThat(second.perSecond()).isEqualTo(150);
-        assertThat(second.figures().number("failedCount")).isEqualTo(7);
+        assertThat(series.perSecond()).isEqualTo(150);
+        assertThat(series.figures().number("failedCount")).isEqualTo(7);
     }
 
     @Test
     void aMachineThatIsNeverQuietGivesNoFigure() {
-        SampleSeries series = new SampleSeries(3, () -> disturbed(0));
-
-        SampleSeries.sampleInTurns(List.of(series));
+        SampleSeries series = SampleSeries.take(3, () -> disturbed(0));
 
         assertThat(series.perSecond()).isNaN();
         assertThat(series.figures().number("disturbedCount")).isEqualTo(12);
