@@ -24,9 +24,10 @@ import org.jspecify.annotations.Nullable;
 final class Counter implements ClusteredService {
 
     /**
-     * The bytes of log between snapshots, unless a number of commands is given. A run would fill the disk otherwise.
+     * The bytes of log between snapshots, unless a number of commands is given. A long run would fill the disk
+     * otherwise. Deleting the old log can stop a member for a second, so an ordinary run stays below this.
      */
-    private static final long SNAPSHOT_BYTES = 512L * 1024 * 1024;
+    private static final long SNAPSHOT_BYTES = 4L * 1024 * 1024 * 1024;
 
     private final long snapshotEntries;
     private final Idling idling;
