@@ -105,7 +105,7 @@ public final class RaftCore {
             this.bindings = new ClusterIdRules(state, identities);
             this.roles = new RoleTransitions(state, bindings);
             this.follower = new FollowerRules(state, roles, identities, bindings);
-            this.snapshots = new SnapshotRules(state, follower);
+            this.snapshots = new SnapshotRules(state, roles, follower);
             this.candidate = new CandidateRules(state, roles, identities, follower, bindings);
             this.leader = new LeaderRules(state, roles, identities, bindings);
             this.memberships = new MembershipRules(state, new DirectoryRules(state, legacy));

@@ -22,10 +22,12 @@ import org.jspecify.annotations.Nullable;
 final class SnapshotRules {
 
     private final NodeState state;
+    private final RoleTransitions roles;
     private final FollowerRules follower;
 
-    SnapshotRules(NodeState state, FollowerRules follower) {
+    SnapshotRules(NodeState state, RoleTransitions roles, FollowerRules follower) {
         this.state = state;
+        this.roles = roles;
         this.follower = follower;
     }
 
@@ -59,9 +61,13 @@ final class SnapshotRules {
         return isCommitted && !LogMatching.contains(state.log(), last) ? FollowerRules.contradiction(committed) : null;
     }
 
-    /** Adopts a fetched snapshot, unless the log has caught up meanwhile or this node leads. */
+    /**
+     * Adopts a fetched snapshot, unless the log has caught up meanwhile or this node leads. A candidate gives up,
+     * because its votes were granted for another log, and would now be counted by the snapshot's membership.
+     */
     void onSnapshotStaged(SnapshotStaged event) {
         if (state.role() != Role.LEADER && isNeeded(event.snapshot())) {
+            roles.becomeFollower();
             state.startBehind(event.snapshot());
         } else {
             state.stepEffects().add(new NotAdopted(event.snapshot(), false));

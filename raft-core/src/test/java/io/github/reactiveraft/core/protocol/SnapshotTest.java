@@ -3,6 +3,8 @@ package io.github.reactiveraft.core.protocol;
 import static io.github.reactiveraft.core.protocol.Fixture.N2;
 import static io.github.reactiveraft.core.protocol.Fixture.N3;
 import static io.github.reactiveraft.core.protocol.Fixture.NOTHING;
+import static io.github.reactiveraft.core.protocol.Fixture.ballots;
+import static io.github.reactiveraft.core.protocol.Fixture.candidate;
 import static io.github.reactiveraft.core.protocol.Fixture.entries;
 import static io.github.reactiveraft.core.protocol.Fixture.follower;
 import static io.github.reactiveraft.core.protocol.Fixture.hard;
@@ -35,6 +37,7 @@ import io.github.reactiveraft.core.protocol.Effect.Persist;
 import io.github.reactiveraft.core.protocol.Effect.Reply;
 import io.github.reactiveraft.core.protocol.Event.AppendAnswered;
 import io.github.reactiveraft.core.protocol.Event.AppendReceived;
+import io.github.reactiveraft.core.protocol.Event.BallotClosed;
 import io.github.reactiveraft.core.protocol.Event.InstallReceived;
 import io.github.reactiveraft.core.protocol.Event.Persisted;
 import io.github.reactiveraft.core.protocol.Event.SnapshotStaged;
@@ -173,6 +176,18 @@ class SnapshotTest {
 
         assertThat(core.view().role()).isEqualTo(Role.LEADER);
         assertThat(core.view().log().lastIndex()).isEqualTo(3);
+    }
+
+    @Test
+    void candidateThatAdoptsASnapshotCountsNoVotesForItsFormerLog() {
+        RaftCore core = candidate(3, 2, 1, 1);
+        long election = core.view().epoch();
+
+        core.step(new SnapshotStaged(snapshot(2, 9)));
+        core.step(new BallotClosed(election, ballots(3, 3)));
+
+        assertThat(core.view().role()).isEqualTo(Role.FOLLOWER);
+        assertThat(core.view().log()).isEqualTo(LogTerms.behind(new EntryId(2, 9)));
     }
 
     @Test
