@@ -32,7 +32,10 @@ import reactor.core.publisher.MonoSink;
  */
 final class ForwardWindow {
 
-    private static final long MIN_LINK_BYTES = 4 * 1024;
+    /** Well below what a leader keeps in flight, so that on hosts the commands of one group leave room for the entries of another. */
+    private static final long MIN_LINK_BYTES = 2 * 1024;
+
+    private static final long FIRST_PING_BYTES = 4 * 1024;
     private static final long FIRST_LINK_BYTES = 32 * 1024;
 
     /**
@@ -254,7 +257,7 @@ final class ForwardWindow {
         slot.end = sentUpTo;
         slot.seenAnsweredUpTo = answeredUpTo;
         // The first ping comes early, to show how long one takes without a queue.
-        if (sentUpTo - Math.max(pingedUpTo, arrivedUpTo) >= (hasPinged ? linkBytes / 2 : MIN_LINK_BYTES)) {
+        if (sentUpTo - Math.max(pingedUpTo, arrivedUpTo) >= (hasPinged ? linkBytes / 2 : FIRST_PING_BYTES)) {
             hasPinged = true;
             pingedUpTo = sentUpTo;
             slot.bytesOnLink = sentUpTo - arrivedUpTo;
