@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 
 /** Lets a finder loose on a mutant, in a virtual machine of its own. */
 final class ChildJvm {
@@ -18,6 +19,10 @@ final class ChildJvm {
 
     /** It is over before a better compiler would have paid. */
     private static final List<String> SHORT_LIVED = List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC");
+
+    /** A finder that crashes, or a mutant that does not link, says nothing about the rule that the mutant breaks. */
+    private static final Pattern CRASH = Pattern.compile("^Exception in thread \"main\""
+            + "|java\\.lang\\.(NoSuchMethod|NoSuchField|NoClassDefFound|AbstractMethod|IllegalAccess|Verify)Error");
 
     private ChildJvm() {}
 
@@ -87,7 +92,7 @@ final class ChildJvm {
                 .filter(line -> !line.isBlank())
                 .toList();
         String last = lines.isEmpty() ? "" : lines.get(lines.size() - 1).strip();
-        if (exitValue == 1 && !last.isEmpty()) {
+        if (exitValue == 1 && !last.isEmpty() && lines.stream().noneMatch(CRASH.asPredicate())) {
             return Optional.of(last);
         }
         throw new IllegalStateException("The finder itself ended with " + exitValue + ", see " + output + ": " + last);

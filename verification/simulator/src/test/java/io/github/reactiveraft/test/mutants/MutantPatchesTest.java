@@ -2,6 +2,7 @@ package io.github.reactiveraft.test.mutants;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -70,6 +71,23 @@ class MutantPatchesTest {
                     .allSatisfy(mutant -> assertThat(
                                     Overlay.of(mutant, compiler, directory).differingFrom(original))
                             .isNotEmpty());
+        }
+    }
+
+    @Test
+    void mutantThatDoesNotLinkDoesNotCountAsFound() throws IOException {
+        Finder finder = new LabFinder(1, Duration.ofMinutes(1));
+        Mutant unlinked = Mutant.parse(
+                "unlinked",
+                Files.readAllLines(Path.of("src/test/mutants", Mutant.CANARY + ".patch")).stream()
+                        .map(line -> line.matches("\\+ .*") ? "+ if (true) throw new NoSuchMethodError();" : line)
+                        .toList());
+        try (PlainCompiler compiler = new PlainCompiler()) {
+            Overlay overlay = Overlay.of(unlinked, compiler, directory);
+
+            assertThatIllegalStateException()
+                    .isThrownBy(() -> ChildJvm.run(finder, finder.command(unlinked), overlay))
+                    .withMessageContaining("The finder itself ended");
         }
     }
 

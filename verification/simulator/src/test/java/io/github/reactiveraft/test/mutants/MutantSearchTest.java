@@ -23,7 +23,7 @@ class MutantSearchTest {
         return Mutant.chosen().stream().filter(mutant -> mutant.search().isPresent());
     }
 
-    @ParameterizedTest(name = "{0}")
+    @ParameterizedTest(name = "{0}", allowZeroInvocations = true)
     @MethodSource("mutants")
     void searchFindsAShortestSchedule(Mutant mutant) throws IOException {
         SearchFinder finder = mutant.search().orElseThrow();

@@ -5,16 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Every planted bug is found by all that its patch names: {@code mvnw -Psweep verify}. Prints a table of who finds it
- * and after how much. What a finder printed stands in {@code target/mutants}.
+ * Every planted bug is found by all that its patch names: {@code mvnw -Psweep verify}. Prints who finds it, and after how
+ * much. What a finder printed stands in {@code target/mutants}.
  *
  * <p>{@code -Dmutants=regex} picks some of them; {@code -Dmutants.seeds} says how many seeds the simulator tries at
  * most, {@code -Dmutants.points} of how many crash points it takes one, {@code -Dmutants.lab} how many seeds the lab
@@ -28,6 +30,9 @@ class MutantSweepTest {
     private static final Duration TIMEOUT = Duration.ofHours(1);
     private static final String REPEAT = "./mvnw -Psweep -pl verification/simulator -am test -Dtest=MutantSweepTest"
             + " -Dsurefire.failIfNoSpecifiedTests=false -Dmutants=";
+
+    @AutoClose
+    private static final PlainCompiler COMPILER = new PlainCompiler();
 
     private static List<Finder> finders() {
         return List.of(
@@ -46,10 +51,10 @@ class MutantSweepTest {
     @Test
     void withoutAMutantNothingIsFound() {
         List<Mutant> mutants = Mutant.chosen();
-        Overlay nothing = Overlay.empty("nothing", WORK_DIRECTORY);
+        Overlay unchanged = Overlay.ofOriginals(mutants, COMPILER, WORK_DIRECTORY);
 
         for (Finder finder : finders()) {
-            assertThat(commandForAll(finder, mutants).flatMap(command -> ChildJvm.run(finder, command, nothing)))
+            assertThat(commandForAll(finder, mutants).flatMap(command -> ChildJvm.run(finder, command, unchanged)))
                     .as(finder.name())
                     .isEmpty();
         }
@@ -68,38 +73,28 @@ class MutantSweepTest {
                 .map(command -> finder instanceof TestFinder ? TestFinder.command(classes) : command);
     }
 
-    @Test
-    void everyMutantIsFoundByAllThatItNames() {
-        List<String> misses = new ArrayList<>();
-        List<String> heads = List.of("mutant", "what it breaks", "found by");
-        printRow(heads);
-        printRow(heads.stream().map(head -> "---").toList());
-        try (PlainCompiler compiler = new PlainCompiler()) {
-            for (Mutant mutant : Mutant.chosen()) {
-                Overlay overlay = Overlay.of(mutant, compiler, WORK_DIRECTORY);
-                for (Finder finder : finders()) {
-                    missOf(finder, mutant, overlay).ifPresent(misses::add);
-                }
-            }
-        }
-
-        assertThat(misses).withFailMessage(String.join("\n", misses)).isEmpty();
+    static List<Mutant> mutants() {
+        return Mutant.chosen();
     }
 
-    /** Runs the finder if the mutant names it, and says how to repeat that if it finds nothing. */
-    private static Optional<String> missOf(Finder finder, Mutant mutant, Overlay overlay) {
-        List<String> command = finder.command(mutant);
-        if (command.isEmpty()) {
-            return Optional.empty();
-        }
-        Optional<String> found = ChildJvm.run(finder, command, overlay);
-        printRow(List.of(mutant.name(), mutant.broken(), finder.name() + ": " + found.orElse("MISSED")));
-        return found.isPresent()
-                ? Optional.empty()
-                : Optional.of(mutant + " was missed by " + finder.name() + ". To repeat: " + REPEAT + mutant);
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("mutants")
+    void mutantIsFoundByAllThatItNames(Mutant mutant) {
+        Overlay overlay = Overlay.of(mutant, COMPILER, WORK_DIRECTORY);
+
+        List<String> misses = finders().stream()
+                .filter(finder -> !finder.command(mutant).isEmpty() && !finds(finder, mutant, overlay))
+                .map(Finder::name)
+                .toList();
+
+        assertThat(misses)
+                .withFailMessage("%s was missed by %s. To repeat: %s", mutant, misses, REPEAT + mutant)
+                .isEmpty();
     }
 
-    private static void printRow(List<String> cells) {
-        System.out.println("| " + String.join(" | ", cells) + " |");
+    private static boolean finds(Finder finder, Mutant mutant, Overlay overlay) {
+        Optional<String> found = ChildJvm.run(finder, finder.command(mutant), overlay);
+        System.out.println(mutant + " | " + mutant.broken() + " | " + finder.name() + ": " + found.orElse("MISSED"));
+        return found.isPresent();
     }
 }

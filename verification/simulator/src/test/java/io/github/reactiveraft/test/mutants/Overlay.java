@@ -58,8 +58,7 @@ record Overlay(String name, Path classes) {
         return overlay;
     }
 
-    /** Hides nothing: whoever finds something here would find it anywhere. */
-    static Overlay empty(String name, Path directory) {
+    private static Overlay empty(String name, Path directory) {
         Path classes = directory.resolve(name).resolve("classes");
         try {
             if (Files.isDirectory(classes)) {
