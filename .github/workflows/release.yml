@@ -28,13 +28,21 @@ jobs:
         with:
           distribution: temurin
           java-version: 17
-      - name: Build and sign
+      - name: Check that the manual is that of this release
+        if: ${{ !contains(github.ref_name, '-') }}
+        run: |
+          if git grep -n -e '^## .*(unreleased)' -e '[0-9]-SNAPSHOT' -- CHANGELOG.md README.md docs; then
+            echo "Follow the steps under 'Releases' in CONTRIBUTING.md, and then tag again." >&2
+            exit 1
+          fi
+      - name: Import the key
         env:
           GPG_PRIVATE_KEY: ${{ secrets.GPG_PRIVATE_KEY }}
+        run: printenv GPG_PRIVATE_KEY | gpg --batch --import
+      - name: Build and sign
+        env:
           GPG_PASSPHRASE: ${{ secrets.GPG_PASSPHRASE }}
-        run: |
-          printenv GPG_PRIVATE_KEY | gpg --batch --import
-          scripts/release "${GITHUB_REF_NAME#v}"
+        run: scripts/release "${GITHUB_REF_NAME#v}"
       - name: Upload to Maven Central
         env:
           CENTRAL_USERNAME: ${{ secrets.CENTRAL_USERNAME }}

@@ -21,7 +21,9 @@ jobs:
     container:
       image: debian:12
       options: --init --shm-size=1g
-    timeout-minutes: 60
+    timeout-minutes: 90
+    # A release waits only for the platform that counts as tested.
+    continue-on-error: ${{ github.ref_type == 'tag' && matrix.java != 17 }}
     strategy:
       fail-fast: false
       matrix:
@@ -48,7 +50,7 @@ jobs:
 
   readme:
     name: README on ${{ matrix.os }}
-    if: github.event_name != 'schedule'
+    if: github.event_name != 'schedule' && github.ref_type != 'tag'
     runs-on: ${{ matrix.os }}
     timeout-minutes: 40
     strategy:

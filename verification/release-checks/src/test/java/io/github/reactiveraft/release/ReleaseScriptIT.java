@@ -57,6 +57,7 @@ class ReleaseScriptIT {
     @Test
     void mistakesAreRefusedBeforeTheBuild() {
         assertThat(ends(2, "clone/scripts/release " + VERSION + "-SNAPSHOT")).contains("Usage");
+        assertThat(ends(2, "clone/scripts/release 0.6.00")).contains("Usage");
         assertThat(ends(2, "clone/scripts/release 99.0.0")).contains("Check out the commit");
         assertThat(ends(2, "GPG_PASSPHRASE=wrong clone/scripts/release " + VERSION))
                 .contains("cannot sign");
@@ -67,7 +68,8 @@ class ReleaseScriptIT {
     @Test
     void twoBuildsGiveTheSameSignedFilesAndTheManualsProjectWorksWithThem() throws IOException {
         for (String name : List.of("first", "second")) {
-            assertThat(succeeds("clone/scripts/release " + VERSION)).doesNotContain("don't publish");
+            String machine = name.equals("first") ? "" : "umask 077 && TZ=Asia/Tokyo ";
+            assertThat(succeeds(machine + "clone/scripts/release " + VERSION)).doesNotContain("don't publish");
             succeeds("mv clone/target/release-" + VERSION + " " + name + " && cd " + name + " && jar xf " + BUNDLE);
         }
         succeeds("cd first && sha256sum -c SHA256SUMS && find . -name '*.asc' | xargs -n 1 gpg --verify");
