@@ -22,30 +22,28 @@ while :; do
 $state
 END
     if [ "$generation" = "$observed" ]; then
-        progress="$updated of $wanted pods are up to date, and $ready are ready"
+        pods=$(kubectl "$@" get pods -l "app=$name" \
+            -o jsonpath='{range .items[*]} {.metadata.name}={.status.conditions[?(@.type=="Ready")].status}{end}')
+        unready=
+        ordinal=0
+        while [ "$ready" -lt "$wanted" ] && [ "$ordinal" -lt "$wanted" ]; do
+            case "$pods " in
+                *" $name-$ordinal=True "*) ;;
+                *) unready="$unready $name-$ordinal" ;; # Also a pod that does not exist.
+            esac
+            ordinal=$((ordinal + 1))
+        done
+        progress="$updated of $wanted pods are up to date, and $ready are ready${unready:+; waiting for$unready}"
         [ "$progress" = "$last" ] || echo "$progress"
         last=$progress
         [ "$updated $ready" != "$wanted $wanted" ] || exit 0
 
         # With two unready pods, the budget refuses to evict any running pod. An election causes that only briefly.
         if [ $((wanted - ready)) -ge 2 ]; then blocked=$((blocked + 1)); else blocked=0; fi
-        if [ "$blocked" -gt 30 ]; then
-            pods=$(kubectl "$@" get pods -l "app=$name" \
-                -o jsonpath='{range .items[*]} {.metadata.name}={.status.conditions[?(@.type=="Ready")].status}{end}')
-            unready=
-            ordinal=0
-            while [ "$ordinal" -lt "$wanted" ]; do
-                case "$pods " in
-                    *" $name-$ordinal=True "*) ;;
-                    *) unready="$unready $name-$ordinal" ;; # Also a pod that does not exist.
-                esac
-                ordinal=$((ordinal + 1))
-            done
-            if [ -n "$unready" ]; then
-                echo "The update cannot go on, because these pods are not ready:$unready" >&2
-                echo "Repair them, or delete them one at a time if the new manifest does that. Then run this again." >&2
-                exit 1
-            fi
+        if [ "$blocked" -gt 30 ] && [ -n "$unready" ]; then
+            echo "The update cannot go on, because these pods are not ready:$unready" >&2
+            echo "Repair them, or delete them one at a time if the new manifest does that. Then run this again." >&2
+            exit 1
         fi
 
         outdated=$(kubectl "$@" get pods -l "app=$name,controller-revision-hash!=$revision" -o jsonpath='{.items[*].metadata.name}')

@@ -73,9 +73,10 @@ class UpdateScriptIT {
         stay(20, 0, 2);
         stay(1, 3, 3);
 
-        try (ChildProcess script = update(" raft-0=False raft-1=False raft-2=False")) {
+        try (ChildProcess script = update(" raft-0=True raft-1=True raft-2=False")) {
             assertThat(script.exitCode()).isZero();
             assertThat(script.errLines()).isEmpty();
+            assertThat(script.outLines()).contains("1 of 3 pods are up to date, and 2 are ready; waiting for raft-2");
             assertThat(script.outLines()).endsWith("3 of 3 pods are up to date, and 3 are ready");
         }
     }
