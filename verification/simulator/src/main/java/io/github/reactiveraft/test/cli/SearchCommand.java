@@ -24,8 +24,8 @@ final class SearchCommand extends SimulationCommand {
     @Option(
             names = "--scenario",
             paramLabel = "NAME",
-            description = "Run one search, from empty, equal-logs, contested, differing-logs, figure-8, joint,"
-                    + " growing, snapshot or damaged-log (default: a set of large searches from all of them).")
+            description = "Run one search, from empty, equal-logs, contested, settled, differing-logs, figure-8,"
+                    + " joint, growing, snapshot or damaged-log (default: a set of large searches from all of them).")
     private @Nullable String scenario;
 
     @Option(

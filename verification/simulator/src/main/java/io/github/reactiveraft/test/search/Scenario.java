@@ -55,6 +55,7 @@ public final class Scenario {
                 empty(),
                 equalLogs(),
                 contested(),
+                settled(),
                 differingLogs(),
                 figure8(),
                 joint(),
@@ -90,6 +91,17 @@ public final class Scenario {
     static Scenario contested() {
         List<Disk> disks = List.of(prepare(A, 3, null), prepare(B, 2, B), prepare(C, 3, B));
         return new Scenario("contested", 1, disks, contest());
+    }
+
+    /** C elected B in term 3, and all have its first entry. So B may change the membership at once. */
+    static Scenario settled() {
+        List<Disk> disks = List.of(prepare(A, 3, null, noop(3)), prepare(B, 2, B), prepare(C, 3, B, noop(3)));
+        Consumer<MemberDriver> commit = driver -> {
+            win(driver);
+            driver.finishAllWrites();
+            driver.receive(new Message.Answer(C, B, 3, 0, 2, new RaftResponse.Appended(3, 2)));
+        };
+        return new Scenario("settled", 2, disks, Map.of(B, commit));
     }
 
     /** C led term 1 and appended two commands that nobody received. Then A committed 2/2 with B. */
@@ -148,14 +160,16 @@ public final class Scenario {
         return new Scenario("damaged-log", 2, prepare(A, 1, A, command(1)), damaged, prepare(C, 1, A));
     }
 
-    /** B wins term 3 with the vote that the disk of C must have, and A begins the next election. */
+    /** B wins term 3, and A begins the next election. */
     private static Map<NodeId, Consumer<MemberDriver>> contest() {
-        Consumer<MemberDriver> win = driver -> {
-            driver.winPreVote();
-            driver.finishAllWrites();
-            driver.receive(new Message.Answer(C, B, 3, 0, 0, new RaftResponse.VoteReply(3, true)));
-        };
-        return Map.of(A, MemberDriver::winPreVote, B, win);
+        return Map.of(A, MemberDriver::winPreVote, B, Scenario::win);
+    }
+
+    /** B wins term 3 with the vote that the disk of C must have. */
+    private static void win(MemberDriver driver) {
+        driver.winPreVote();
+        driver.finishAllWrites();
+        driver.receive(new Message.Answer(C, B, 3, 0, 0, new RaftResponse.VoteReply(3, true)));
     }
 
     private static Disk prepare(NodeId self, long term, @Nullable NodeId votedFor, Entry... afterFirst) {
