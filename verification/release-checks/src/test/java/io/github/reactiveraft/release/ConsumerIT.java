@@ -117,7 +117,8 @@ class ConsumerIT {
         Matcher pom = Pattern.compile("```xml\n(.*?)```", Pattern.DOTALL)
                 .matcher(Files.readString(Path.of("../../docs/develop/project.md")));
         assertThat(pom.find()).isTrue();
-        Matcher bom = Pattern.compile("(?<=raft-bom</artifactId>)\\s*<version>[^<]+").matcher(pom.group(1));
+        Matcher bom =
+                Pattern.compile("(?<=raft-bom</artifactId>)\\s*<version>[^<]+").matcher(pom.group(1));
         assertThat(bom.find()).isTrue();
         Files.writeString(project.resolve("pom.xml"), bom.replaceFirst("<version>" + version));
         copy("main", "Tally", project);

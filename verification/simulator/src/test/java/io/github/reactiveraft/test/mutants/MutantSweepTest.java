@@ -15,8 +15,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Every planted bug is found by all that its patch names: {@code mvnw -Psweep verify}. Prints who finds it, and after how
- * much. What a finder printed stands in {@code target/mutants}.
+ * Every planted bug is found by all that its patch names: {@code mvnw -Psweep verify}. Prints who finds it, and after
+ * how much. What a finder printed stands in {@code target/mutants}.
  *
  * <p>{@code -Dmutants=regex} picks some of them; {@code -Dmutants.seeds} says how many seeds the simulator tries at
  * most, {@code -Dmutants.points} of how many crash points it takes one, {@code -Dmutants.lab} how many seeds the lab

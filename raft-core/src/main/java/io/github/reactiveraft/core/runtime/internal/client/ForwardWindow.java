@@ -32,7 +32,10 @@ import reactor.core.publisher.MonoSink;
  */
 final class ForwardWindow {
 
-    /** Well below what a leader keeps in flight, so that on hosts the commands of one group leave room for the entries of another. */
+    /**
+     * Well below what a leader keeps in flight, so that on hosts the commands of one group leave room for the entries
+     * of another.
+     */
     private static final long MIN_LINK_BYTES = 2 * 1024;
 
     private static final long FIRST_PING_BYTES = 4 * 1024;
