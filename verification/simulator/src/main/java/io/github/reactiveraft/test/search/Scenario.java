@@ -93,7 +93,10 @@ public final class Scenario {
         return new Scenario("contested", 1, disks, contest());
     }
 
-    /** C elected B in term 3, and all have its first entry. So B may change the membership at once. */
+    /**
+     * C elected B in term 3, and all have its first entry, so B may change the membership at once. Then A became a
+     * candidate in term 4.
+     */
     static Scenario settled() {
         List<Disk> disks = List.of(prepare(A, 3, null, noop(3)), prepare(B, 2, B), prepare(C, 3, B, noop(3)));
         Consumer<MemberDriver> commit = driver -> {
@@ -101,7 +104,7 @@ public final class Scenario {
             driver.finishAllWrites();
             driver.receive(new Message.Answer(C, B, 3, 0, 2, new RaftResponse.Appended(3, 2)));
         };
-        return new Scenario("settled", 2, disks, Map.of(B, commit));
+        return new Scenario("settled", 2, disks, Map.of(A, MemberDriver::winPreVote, B, commit));
     }
 
     /** C led term 1 and appended two commands that nobody received. Then A committed 2/2 with B. */

@@ -52,7 +52,7 @@ public record SearchPlan(Scenario scenario, Bounds bounds) {
                 from(Scenario.equalLogs()).with(MESSAGES, 2).with(COMMANDS, 1).with(READS, 1),
                 from(Scenario.equalLogs()).with(TRANSFERS, 1),
                 from(Scenario.equalLogs()).with(CHANGES, 2).with(CRASHES, 1),
-                from(Scenario.settled()).with(CHANGES, 2),
+                from(Scenario.settled()).with(ELECTIONS, 0).with(CHANGES, 2),
                 from(Scenario.contested()).with(ELECTIONS, 0).with(COMMANDS, 1).with(CRASHES, 1),
                 from(Scenario.differingLogs()).with(WRITES, 2).with(CRASHES, 1),
                 from(Scenario.figure8()).with(ELECTIONS, 2),
