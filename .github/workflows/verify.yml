@@ -21,9 +21,7 @@ jobs:
     container:
       image: debian:12
       options: --init --shm-size=1g
-    timeout-minutes: 90
-    # A release waits only for the platform that counts as tested.
-    continue-on-error: ${{ github.ref_type == 'tag' && matrix.java != 17 }}
+    timeout-minutes: 60
     strategy:
       fail-fast: false
       matrix:
@@ -50,7 +48,7 @@ jobs:
 
   readme:
     name: README on ${{ matrix.os }}
-    if: github.event_name != 'schedule' && github.ref_type != 'tag'
+    if: github.event_name != 'schedule'
     runs-on: ${{ matrix.os }}
     timeout-minutes: 40
     strategy:

@@ -120,6 +120,9 @@ class ConsumerIT {
         Matcher bom =
                 Pattern.compile("(?<=raft-bom</artifactId>)\\s*<version>[^<]+").matcher(pom.group(1));
         assertThat(bom.find()).isTrue();
+        if (bom.group().endsWith("-SNAPSHOT")) {
+            assertThat(bom.group()).endsWith(">" + System.getProperty("release.version"));
+        }
         Files.writeString(project.resolve("pom.xml"), bom.replaceFirst("<version>" + version));
         copy("main", "Tally", project);
         copy("main", "TallyNode", project);

@@ -83,11 +83,6 @@ final class Bench {
         links(member).forEach(link -> link.narrow(bytes(perSecond) / deployment.groupCount()));
     }
 
-    /** The commands per second of the cluster if each link carries so many bytes per second. */
-    double commandsOver(long linkBytesPerSecond) {
-        return (double) linkBytesPerSecond * deployment.groupCount() / bytes(1);
-    }
-
     /** Lets a member's disk write about so many commands per second. A host also writes them to its journal. */
     void narrowDisk(int member, double perSecond) {
         process(member).narrowFiles(bytes(perSecond) * (deployment.groupCount() > 1 ? 2 : 1));

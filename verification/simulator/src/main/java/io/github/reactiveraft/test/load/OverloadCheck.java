@@ -9,9 +9,6 @@ final class OverloadCheck {
     /** The links or the disks carry about so many commands per second, and the others four times as many. */
     private static final int BOTTLENECK = 50;
 
-    /** The least that the manual asks of a link. Each group keeps a few KiB in flight, however long those take. */
-    private static final int LEAST_LINK_BYTES_PER_SECOND = 40_000;
-
     private static final int BURST_SECONDS = 3;
     private static final double MOST_ENTRIES_PER_COMMAND = 1.1;
     private static final double MOST_BYTES_FACTOR = 1.3;
@@ -35,16 +32,15 @@ final class OverloadCheck {
     OverloadCheck(Application<?, ?, ?> application, LoadPlan plan) {
         boolean isDisk = plan.inTurn(List.of(true, false, false));
         bench = new Bench(application, plan);
-        double bottleneck = isDisk ? BOTTLENECK : Math.max(BOTTLENECK, bench.commandsOver(LEAST_LINK_BYTES_PER_SECOND));
-        bench.giveCapacity(isDisk ? 4 * bottleneck : bottleneck, isDisk ? bottleneck : 4 * bottleneck);
+        bench.giveCapacity(isDisk ? 4 * BOTTLENECK : BOTTLENECK, isDisk ? BOTTLENECK : 4 * BOTTLENECK);
         load = bench.load();
         onlooker = new Onlooker(bench.deployment);
         // Enough commands to keep the bottleneck busy, and too few to wait long.
         capacity = load.capacity(8 + 4 * bench.deployment.groupCount(), 4);
         scenario = application + ", " + plan + ", " + (isDisk ? "disks" : "links") + " for " + Math.round(capacity)
                 + " commands/s";
-        if (capacity < bottleneck / 3) {
-            throw new AssertionError(scenario + ", but they have room for " + Math.round(bottleneck));
+        if (capacity < BOTTLENECK / 3.0) {
+            throw new AssertionError(scenario + ", but they have room for " + BOTTLENECK);
         }
         Counts before = counts();
         calm = load.offer(capacity / 2, 6);
