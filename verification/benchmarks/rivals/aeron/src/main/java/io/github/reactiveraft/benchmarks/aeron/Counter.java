@@ -25,7 +25,7 @@ final class Counter implements ClusteredService {
 
     /**
      * The bytes of log between snapshots, unless a number of commands is given. A long run would fill the disk
-     * otherwise. Deleting the old log can stop a member for a second, so an ordinary run stays below this.
+     * otherwise. A snapshot and the deletion of the old log can stop the cluster for a second, so they are rare.
      */
     private static final long SNAPSHOT_BYTES = 4L * 1024 * 1024 * 1024;
 
