@@ -430,8 +430,9 @@ public final class ServiceClient {
 
     /**
      * Makes the commands of a call a part of a delivery. They are then rejected, and do not run again, if their
-     * {@link #submit(Command, String) keys} may have expired, as after a long pause of the process. What an effect
-     * returns is a part of its delivery anyway, so use this only where that chain is broken:
+     * {@link #submit(Command, String) keys} may have expired, as after a long pause of the process. While an effect
+     * runs, all commands of its process whose keys begin with its id are a part of its delivery anyway. So use this
+     * only for work that may outlast the effect, such as a thread that ignores its cancellation:
      *
      * <pre>{@code
      * ServiceClient.partOf(delivery, bank.submit(new Credit(account, 100), delivery.id())).block();

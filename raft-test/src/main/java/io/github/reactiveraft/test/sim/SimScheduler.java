@@ -1,5 +1,6 @@
 package io.github.reactiveraft.test.sim;
 
+import io.github.reactiveraft.tables.internal.client.RunningEffects;
 import io.github.reactiveraft.tables.internal.client.SkippingScheduler;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -28,6 +29,7 @@ final class SimScheduler implements SkippingScheduler {
     private final int queue;
     private final LongSupplier serviceTime;
     private final Deque<QueuedTask> waiting = new ArrayDeque<>();
+    private final RunningEffects runningEffects = new RunningEffects();
     private boolean isServing;
     private boolean isWakePlanned;
 
@@ -85,6 +87,11 @@ final class SimScheduler implements SkippingScheduler {
     @Override
     public Scheduler withoutSkippedTime() {
         return simulation.pollScheduler();
+    }
+
+    @Override
+    public RunningEffects runningEffects() {
+        return runningEffects;
     }
 
     @Override

@@ -19,8 +19,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -227,6 +229,34 @@ class OrderedConsumerTest {
         StepVerifier.create(hosts.drive(again.get().concatWith(again.get())))
                 .expectNext(3, 3)
                 .verifyComplete();
+    }
+
+    @Test
+    void effectOfARestoredEventIsRejectedAlsoThroughAFuture() {
+        emit("a", 1, 0);
+        BankBackup backup = Objects.requireNonNull(
+                hosts.drive(BankBackup.attempt(hosts, SHOP, true)).block());
+        List<Integer> credited = new ArrayList<>();
+        List<Throwable> failures = new ArrayList<>();
+        shop.consume(
+                        PAYMENTS,
+                        8,
+                        delivery -> Mono.fromFuture(
+                                        creditUnlessNoise(delivery, () -> {}).toFuture())
+                                .doOnNext(credited::add)
+                                .doOnError(failures::add))
+                .subscribe();
+        emit("noise", BuiltIn.DELIVERY_WINDOW, 0);
+        hosts.advance(Duration.ofSeconds(2));
+        emit("a", 1, 0);
+        hosts.advance(RETENTION.multipliedBy(2));
+
+        hosts.drive(hosts.backgroundClient().admin().deleteGroup("shop")).block();
+        hosts.createGroup(backup.unpackOn("h1").withReplicas(1)).block();
+        hosts.advance(Duration.ofSeconds(30));
+
+        assertThat(credited).containsExactly(1, 2);
+        assertThat(failures).last(InstanceOfAssertFactories.THROWABLE).hasMessageContaining("long ago");
     }
 
     @Test

@@ -43,6 +43,8 @@ public final class Calls {
 
     final HandOvers handOvers = new HandOvers();
 
+    final RunningEffects runningEffects;
+
     private final BusyCalls busy;
 
     /** For a service without shards. */
@@ -59,6 +61,7 @@ public final class Calls {
         this.targets = targets;
         this.raft = Objects.requireNonNull(raft, "raft");
         this.timers = Objects.requireNonNull(timers, "timers");
+        this.runningEffects = RunningEffects.of(timers);
         this.busy = new BusyCalls(timers);
     }
 
@@ -90,7 +93,7 @@ public final class Calls {
     }
 
     public <R> Mono<R> submit(Command<R> command, String key, KeyOptions options) {
-        return KeyedCalls.submit(key, options, all -> submitAsIs(command, key, all));
+        return KeyedCalls.submit(key, options, runningEffects, all -> submitAsIs(command, key, all));
     }
 
     private <R> Mono<R> submitAsIs(Command<R> command, @Nullable String key, KeyOptions options) {

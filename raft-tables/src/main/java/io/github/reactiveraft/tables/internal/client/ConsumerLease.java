@@ -77,11 +77,12 @@ final class ConsumerLease {
      *
      * @param onSuccess runs before the lease can end
      */
-    Mono<Void> run(Mono<Void> effect, Runnable onSuccess) {
-        return Mono.defer(() -> enter() ? untilReturned(effect, onSuccess) : Mono.never());
+    Mono<Void> run(EffectContext context, Mono<Void> effect, Runnable onSuccess) {
+        return Mono.defer(() -> enter() ? untilReturned(context, effect, onSuccess) : Mono.never());
     }
 
-    private Mono<Void> untilReturned(Mono<Void> effect, Runnable onSuccess) {
+    private Mono<Void> untilReturned(EffectContext context, Mono<Void> effect, Runnable onSuccess) {
+        worker.calls.runningEffects.add(context);
         AtomicBoolean isOver = new AtomicBoolean();
         BlockingCalls calls = new BlockingCalls(
                 () -> {
@@ -105,6 +106,7 @@ final class ConsumerLease {
                 .filter(hasSucceeded -> hasSucceeded && !isDisposed)
                 .doOnNext(succeeded -> onSuccess.run())
                 .then()
+                .doOnTerminate(() -> worker.calls.runningEffects.remove(context))
                 .doOnTerminate(this::leave)
                 .cache();
     }

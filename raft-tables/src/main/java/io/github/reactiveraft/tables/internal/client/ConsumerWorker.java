@@ -171,7 +171,7 @@ public final class ConsumerWorker<E> {
         Mono<Void> ended = UserCodeGuard.from(Flux.defer(() -> SubscriberHooks.withheldFrom(effect.apply(delivery)))
                         .contextWrite(context -> context.put(EffectContext.class, own)))
                 .then();
-        return Mono.firstWithSignal(lease.run(Mono.firstWithSignal(lostErrors.next(), ended), onSuccess), slow)
+        return Mono.firstWithSignal(lease.run(own, Mono.firstWithSignal(lostErrors.next(), ended), onSuccess), slow)
                 .doOnError(failure -> LOG.warn(
                         "consumer={} id={} the effect has failed, and will be tried again",
                         consumer.name(),

@@ -13,11 +13,13 @@ final class KeyedCalls {
     private KeyedCalls() {}
 
     /** @param send submits the command anew, with its key and the given options */
-    static <R> Mono<R> submit(String key, KeyOptions options, Function<KeyOptions, Mono<R>> send) {
+    static <R> Mono<R> submit(
+            String key, KeyOptions options, RunningEffects running, Function<KeyOptions, Mono<R>> send) {
         Mono<R> plain = send.apply(options);
         return DeferOnce.of(context -> {
-            EffectContext effect = context.getOrDefault(EffectContext.class, null);
-            if (effect == null || !effect.isIn(key)) {
+            EffectContext bound = context.getOrDefault(EffectContext.class, null);
+            EffectContext effect = bound != null && bound.isIn(key) ? bound : running.find(key);
+            if (effect == null) {
                 return plain.onErrorResume(
                         FailureReason.OLD_DELIVERY::isReasonOf,
                         old -> send.apply(options.asLate()).onErrorMap(KeyOptions::areTooNew, tooNew -> old));

@@ -10,4 +10,7 @@ public interface SkippingScheduler extends Scheduler {
 
     /** A scheduler for which skipped time does not count. */
     Scheduler withoutSkippedTime();
+
+    /** Those of the simulated process, because the real one may run many simulations with the same ids. */
+    RunningEffects runningEffects();
 }

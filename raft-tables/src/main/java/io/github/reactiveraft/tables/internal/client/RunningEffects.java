@@ -1,0 +1,60 @@
+package io.github.reactiveraft.tables.internal.client;
+
+import io.github.reactiveraft.tables.internal.protocol.DeliveryKey;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import reactor.core.scheduler.Scheduler;
+
+/**
+ * The effects that are running in one process. A command with the id of one of them belongs to that delivery, also if a
+ * {@code block()} or a future has cut it off from the effect's Reactor context. For any thread.
+ */
+public final class RunningEffects {
+
+    /** This must be static, because nothing else connects a worker with the client of another service. */
+    private static final RunningEffects OF_THIS_PROCESS = new RunningEffects();
+
+    private final Map<Long, List<EffectContext>> byEventNumber = new ConcurrentHashMap<>();
+
+    /** Those of the process that a client with this scheduler runs in. */
+    static RunningEffects of(Scheduler timers) {
+        return timers instanceof SkippingScheduler simulated ? simulated.runningEffects() : OF_THIS_PROCESS;
+    }
+
+    void add(EffectContext effect) {
+        DeliveryKey id = DeliveryKey.parse(effect.id());
+        if (id != null) {
+            byEventNumber.merge(
+                    id.number(),
+                    List.of(effect),
+                    (others, own) ->
+                            Stream.concat(others.stream(), own.stream()).toList());
+        }
+    }
+
+    void remove(EffectContext effect) {
+        DeliveryKey id = DeliveryKey.parse(effect.id());
+        if (id != null) {
+            byEventNumber.computeIfPresent(id.number(), (number, all) -> {
+                List<EffectContext> others =
+                        all.stream().filter(other -> !other.equals(effect)).toList();
+                return others.isEmpty() ? null : others;
+            });
+        }
+    }
+
+    /** The effect whose delivery's id is in this idempotency key. */
+    @Nullable
+    EffectContext find(String key) {
+        DeliveryKey id = byEventNumber.isEmpty() ? null : DeliveryKey.parse(key);
+        return id == null
+                ? null
+                : byEventNumber.getOrDefault(id.number(), List.of()).stream()
+                        .filter(effect -> effect.isIn(key))
+                        .findFirst()
+                        .orElse(null);
+    }
+}
