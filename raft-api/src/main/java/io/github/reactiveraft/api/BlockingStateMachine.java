@@ -1,6 +1,7 @@
 package io.github.reactiveraft.api;
 
 import java.util.Optional;
+import reactor.core.publisher.Mono;
 
 /**
  * A state machine whose methods may block, for example to access a database or files. Its node calls them on separate
@@ -41,5 +42,19 @@ public interface BlockingStateMachine<C, Q, R> extends StateMachine<C, Q, R> {
      */
     default Optional<QueryView<Q, R>> openView() {
         return Optional.empty();
+    }
+
+    /**
+     * Begins to rid the store's files of all data that was removed or overwritten so far, for {@link RaftAdmin#erase}.
+     * The node calls it between two batches. It must return soon: do long work on a thread of your own, while commands
+     * and snapshots go on, and end that when the store is closed. The node does not call it again before the result has
+     * ended. A state machine without files returns {@code Mono.empty()}.
+     *
+     * @return completes, on any thread, when neither the store's files nor a later checkpoint has such data. An error
+     *     fails the erasure, not the node. By default it fails with {@link UnsupportedOperationException}, and the node
+     *     then erases its other files, and tells the operator that the store may have copies
+     */
+    default Mono<Void> eraseRemoved() {
+        return Mono.error(new UnsupportedOperationException(getClass().getName() + " cannot erase removed data"));
     }
 }

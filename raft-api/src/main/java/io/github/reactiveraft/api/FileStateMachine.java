@@ -72,19 +72,6 @@ public interface FileStateMachine<C, Q, R> extends BlockingStateMachine<C, Q, R>
     }
 
     /**
-     * Begins to rid the store's files of all data that was removed or overwritten so far, for {@link RaftAdmin#erase}.
-     * This method must return soon: do long work on a thread of your own, while commands and checkpoints go on, and end
-     * it in {@link #close}. The node does not call it again before the result has ended.
-     *
-     * @return completes, on any thread, when neither the store's directory nor a later checkpoint has such data. An
-     *     error fails the erasure, not the node. By default it fails with {@link UnsupportedOperationException}, and
-     *     the node then erases its other files, and tells the operator that the store may have copies
-     */
-    default Mono<Void> eraseRemoved() {
-        return Mono.error(new UnsupportedOperationException(getClass().getName() + " cannot erase removed data"));
-    }
-
-    /**
      * Closes the store, whose directory is then deleted. No view is open, but a batch may be unfinished if a command
      * has thrown. An exception is logged.
      */

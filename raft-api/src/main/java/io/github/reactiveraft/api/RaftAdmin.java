@@ -146,7 +146,7 @@ public interface RaftAdmin {
 
     /**
      * Rids the files of one member of all data that was removed or overwritten before the subscription. The member
-     * continues its log in a new file, lets a {@link FileStateMachine#eraseRemoved store} drop such data, takes two
+     * continues its log in a new file, lets a {@link BlockingStateMachine#eraseRemoved store} drop such data, takes two
      * snapshots, and deletes all older files. It serves meanwhile. This can take as long as rewriting the whole state,
      * and has no timeout. It goes on if the subscriber cancels, and may be repeated at any time.
      *

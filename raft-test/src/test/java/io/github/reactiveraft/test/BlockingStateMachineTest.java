@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.reactiveraft.api.ApplyContext;
 import io.github.reactiveraft.api.BlockingStateMachine;
+import io.github.reactiveraft.api.Erasure;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftLimits;
 import io.github.reactiveraft.api.ReadMode;
@@ -54,6 +55,21 @@ class BlockingStateMachineTest {
 
     private long term() {
         return cluster.leader().status().orElseThrow().term();
+    }
+
+    @Test
+    void erasureNamesAStoreThatCannotErase() {
+        ClusterNode<Long, String, Long> leader = ready();
+        Mono<Erasure> erasure = leader.raft().orElseThrow().admin().erase(leader.id());
+
+        StepVerifier.create(cluster.drive(erasure).flatMapIterable(Erasure::leftovers))
+                .assertNext(leftover -> assertThat(leftover).contains("eraseRemoved()"))
+                .verifyComplete();
+
+        machines.forEach(machine -> machine.canErase = true);
+        StepVerifier.create(cluster.drive(erasure))
+                .expectNextMatches(Erasure::isComplete)
+                .verifyComplete();
     }
 
     @Test
@@ -217,6 +233,7 @@ class BlockingStateMachineTest {
         private long visible;
         private int batchCount;
         private int largestBatch;
+        private boolean canErase;
 
         @Override
         public void clear() {
@@ -240,6 +257,11 @@ class BlockingStateMachineTest {
         @Override
         public Long query(String question) {
             return visible;
+        }
+
+        @Override
+        public Mono<Void> eraseRemoved() {
+            return canErase ? Mono.empty() : BlockingStateMachine.super.eraseRemoved();
         }
 
         @Override

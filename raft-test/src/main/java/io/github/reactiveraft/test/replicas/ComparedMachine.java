@@ -154,6 +154,11 @@ public final class ComparedMachine<C, Q, R> extends ForwardingMachine<C, Q, R>
         }
     }
 
+    @Override
+    public Mono<Void> eraseRemoved() {
+        return blocking == null ? Mono.empty() : blocking.eraseRemoved();
+    }
+
     /** The answers of a view are not compared, because the replica may have moved on by then. */
     @Override
     public Optional<QueryView<Q, R>> openView() {

@@ -5,6 +5,7 @@ import io.github.reactiveraft.api.NodeMetrics.Listener;
 import io.github.reactiveraft.api.QueryView;
 import java.util.Optional;
 import java.util.function.Consumer;
+import reactor.core.publisher.Mono;
 
 /** The same for a state machine that blocks. */
 class ObservedBlockingMachine<C, Q, R> extends ObservedStateMachine<C, Q, R> implements BlockingStateMachine<C, Q, R> {
@@ -37,5 +38,10 @@ class ObservedBlockingMachine<C, Q, R> extends ObservedStateMachine<C, Q, R> imp
     @Override
     public Optional<QueryView<Q, R>> openView() {
         return machine.openView();
+    }
+
+    @Override
+    public Mono<Void> eraseRemoved() {
+        return machine.eraseRemoved();
     }
 }

@@ -2,9 +2,12 @@ package io.github.reactiveraft.core.runtime.internal.admin;
 
 import static reactor.core.publisher.Sinks.EmitFailureHandler.FAIL_FAST;
 
+import io.github.reactiveraft.api.BlockingStateMachine;
 import io.github.reactiveraft.api.Erasure;
 import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.api.model.SnapshotMeta;
+import io.github.reactiveraft.api.session.UserCodeGuard;
 import io.github.reactiveraft.core.internal.files.ErasableLog;
 import io.github.reactiveraft.core.replicated.Replica;
 import io.github.reactiveraft.core.runtime.StorageFailures;
@@ -40,6 +43,7 @@ public final class Erasures {
     private final GroupContext group;
     private final GroupStorage storage;
     private final SnapshotRequests snapshots;
+    private final StateMachine<?, ?, ?> machine;
     private final Replica<?, ?> replica;
     private final Mono<?> emptyEntry;
     private final Mono<Void> caughtUp;
@@ -56,12 +60,14 @@ public final class Erasures {
     public Erasures(
             GroupStorage storage,
             SnapshotRequests snapshots,
+            StateMachine<?, ?, ?> machine,
             Replica<?, ?> replica,
             Mono<?> emptyEntry,
             Mono<Void> caughtUp) {
         this.group = snapshots.group();
         this.storage = storage;
         this.snapshots = snapshots;
+        this.machine = machine;
         this.replica = replica;
         this.emptyEntry = emptyEntry;
         this.caughtUp = caughtUp;
@@ -136,19 +142,29 @@ public final class Erasures {
 
     /** Emits the leftovers, on the loop. */
     private Mono<List<String>> eraseStore(long openCount) {
-        return Mono.justOrEmpty(group.files().store())
-                .flatMap(store -> look(store::eraseRemoved))
+        if (!(machine instanceof BlockingStateMachine<?, ?, ?> store)) {
+            return Mono.just(List.of());
+        }
+        return look(() -> beginErasure(store))
                 .flatMap(erased -> erased)
                 .thenReturn(List.<String>of())
                 .publishOn(group.loop())
                 .onErrorReturn(
                         UnsupportedOperationException.class,
                         List.of("The files of the state machine may have removed data: let it implement"
-                                + " FileStateMachine.eraseRemoved()"))
+                                + " eraseRemoved()"))
                 .doOnError(group.files()::inspect)
                 .onErrorMap(
                         failure -> !(failure instanceof RaftException),
                         failure -> openCount() == openCount ? rejected(failure.getMessage(), failure) : restored());
+    }
+
+    private static Mono<Void> beginErasure(BlockingStateMachine<?, ?, ?> store) {
+        try {
+            return UserCodeGuard.from(store.eraseRemoved()).then();
+        } catch (Throwable thrown) {
+            return Mono.error(thrown);
+        }
     }
 
     /** A state cannot be read while a snapshot replaces it. */

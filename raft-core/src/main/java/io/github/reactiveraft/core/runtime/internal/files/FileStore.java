@@ -171,15 +171,6 @@ public final class FileStore {
         return openCount.get();
     }
 
-    /** See {@link FileStateMachine#eraseRemoved}; on the state thread, between two batches. */
-    public Mono<Void> eraseRemoved() {
-        try {
-            return UserCodeGuard.from(machine.eraseRemoved()).then();
-        } catch (Throwable thrown) {
-            return Mono.error(thrown);
-        }
-    }
-
     /** Closes the store for good. */
     Mono<Void> close() {
         return state.run(live, () -> {

@@ -76,6 +76,7 @@ final class StateParts<C, Q, R> {
         erasures = new Erasures(
                 replication.storage,
                 snapshotRequests,
+                machine,
                 replica,
                 frontend.emptyEntry(),
                 frontend.reads().caughtUp());
