@@ -41,7 +41,7 @@ final class SpeedRounds {
 
     private static final Duration ROUND = Duration.ofSeconds(1);
 
-    /** Pings are padded in at most one of so many rounds, which is fewer than the rules compare. */
+    /** Under a steady load, pings are padded in one of so many rounds, which is fewer than the rules compare. */
     private static final int PADDED_ROUNDS = 4;
 
     /** Fewer bytes delay no ping. */
@@ -59,6 +59,7 @@ final class SpeedRounds {
     private long roundCount;
 
     private long paddedIn = Integer.MIN_VALUE;
+    private long paddedBytes;
 
     /** @param bytesAhead that the links to and from the member have carried while this answer was awaited */
     private record Answer(Figures figures, long roundTrip, long bytesAhead) {}
@@ -188,10 +189,13 @@ final class SpeedRounds {
         boolean isInDoubt = group.probations().slowMembers().values().stream()
                 .anyMatch(slow -> slow.kind() == Slowness.Kind.LINK && !slow.isConfirmed());
         long bytes = last.stream().mapToLong(Answer::bytesAhead).max().orElse(0);
-        if (bytes < MIN_PADDING_BYTES || roundCount - paddedIn < PADDED_ROUNDS || (isNearMajority() && !isInDoubt)) {
+        // At the beginning of a burst, the last padding may stand for only a small part of the present queue.
+        boolean isMeasured = roundCount - paddedIn < PADDED_ROUNDS && bytes <= 2 * paddedBytes;
+        if (bytes < MIN_PADDING_BYTES || isMeasured || (isNearMajority() && !isInDoubt)) {
             return 0;
         }
         paddedIn = roundCount;
+        paddedBytes = bytes;
         return bytes;
     }
 
