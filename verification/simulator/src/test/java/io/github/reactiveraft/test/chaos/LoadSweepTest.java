@@ -25,6 +25,7 @@ class LoadSweepTest {
                 new LoadCase(Application.hosts(), LoadCheck.SLOW_MEMBER, 2),
                 new LoadCase(Application.nodes(), LoadCheck.BURST, 2),
                 new LoadCase(Application.service(), LoadCheck.OVERLOAD, 2),
+                new LoadCase(Application.hosts(), LoadCheck.OVERLOAD, 27_011_200_022L),
                 new LoadCase(Application.nodes(), LoadCheck.SLOW_CLUSTER, 6));
     }
 

@@ -28,24 +28,9 @@ import reactor.core.publisher.MonoSink;
  *
  * <p>At most {@code windowBytes} are unanswered, and of those only as many are on the link as it carries in a moment. A
  * command's answer cannot tell how many that are, because it also waits for disks. So a ping follows each half of the
- * link's limit. Its answer shows that the bytes before it have arrived, and its delay adjusts that limit.
+ * link's limit. Its answer shows that the bytes before it have arrived, and its delay adjusts the {@link LinkCapacity}.
  */
 final class ForwardWindow {
-
-    /**
-     * Well below what a leader keeps in flight, so that on hosts the commands of one group leave room for the entries
-     * of another.
-     */
-    private static final long MIN_LINK_BYTES = 2 * 1024;
-
-    private static final long FIRST_PING_BYTES = 4 * 1024;
-    private static final long FIRST_LINK_BYTES = 32 * 1024;
-
-    /**
-     * The queue on the link may delay a ping by this part of the shortest election timeout. Answers to the leader's
-     * entries may wait in the same queue, and so would slow down the replication.
-     */
-    private static final int DELAY_PART = 8;
 
     /** So many requests leave at once, so that a few callers never wait for each other. */
     private static final int FREE_COUNT = 8;
@@ -97,9 +82,7 @@ final class ForwardWindow {
 
     // What is known of the link to the latest leader.
     private @Nullable NodeId latestLeader;
-    private long linkBytes;
-    private long fastestPing;
-    private boolean hasPinged;
+    private LinkCapacity capacity;
 
     /** @param starter subscribes to a request */
     ForwardWindow(GroupContext group, Link link, Function<Mono<?>, Disposable> starter) {
@@ -107,6 +90,7 @@ final class ForwardWindow {
         this.link = link;
         this.starter = starter;
         this.pacing = new BatchPacing(FREE_COUNT, group.loop(), group.time()::nanos);
+        this.capacity = newCapacity();
     }
 
     /** Sends a command when it is its turn. The result is empty if the claim withdraws it. */
@@ -156,14 +140,14 @@ final class ForwardWindow {
 
     private boolean hasRoom() {
         return unansweredBytes == 0
-                || (unansweredBytes < group.limits().windowBytes() && sentUpTo - arrivedUpTo < linkBytes);
+                || (unansweredBytes < capacity.unansweredBytes() && sentUpTo - arrivedUpTo < capacity.bytes());
     }
 
     /** 0 if the first command goes alone. One byte of a request is the type of its message. */
     private long batchBytes() {
         return link.takesBatches() && waiting.iterator().next().command.isBatchable()
                 ? Math.min(
-                        linkBytes / 2,
+                        capacity.bytes() / 2,
                         Math.min(ForwardedBatch.MAX_BYTES, group.limits().entryBytes() - 1))
                 : 0;
     }
@@ -249,9 +233,7 @@ final class ForwardWindow {
     private void countAsSent(Slot slot) {
         if (!slot.leader.equals(latestLeader)) {
             latestLeader = slot.leader;
-            linkBytes = FIRST_LINK_BYTES;
-            fastestPing = Long.MAX_VALUE;
-            hasPinged = false;
+            capacity = newCapacity();
         }
         inFlightCount++;
         slot.sentAt = pacing.sent();
@@ -259,9 +241,7 @@ final class ForwardWindow {
         sentUpTo += slot.byteCount;
         slot.end = sentUpTo;
         slot.seenAnsweredUpTo = answeredUpTo;
-        // The first ping comes early, to show how long one takes without a queue.
-        if (sentUpTo - Math.max(pingedUpTo, arrivedUpTo) >= (hasPinged ? linkBytes / 2 : FIRST_PING_BYTES)) {
-            hasPinged = true;
+        if (sentUpTo - Math.max(pingedUpTo, arrivedUpTo) >= capacity.bytes() / 2) {
             pingedUpTo = sentUpTo;
             slot.bytesOnLink = sentUpTo - arrivedUpTo;
         }
@@ -279,23 +259,17 @@ final class ForwardWindow {
     }
 
     private synchronized void onPing(Slot slot, boolean isAnswered) {
-        long taken = group.time().nanos() - slot.sentAt;
-        long allowed = group.timing().electionTimeoutMin().toNanos() / DELAY_PART;
         arrivedUpTo = Math.max(arrivedUpTo, slot.end);
         if (isAnswered) {
-            // At the least limit, a delay is not that of a queue of this window: the way itself has become longer.
-            fastestPing = linkBytes == MIN_LINK_BYTES ? taken : Math.min(fastestPing, taken);
+            capacity.onPing(slot.bytesOnLink, group.time().nanos() - slot.sentAt, !waiting.isEmpty());
+        } else {
+            capacity.onPingLost();
         }
-        // So many bytes would have taken just the allowed time.
-        long fitting = (long) (slot.bytesOnLink * (double) (fastestPing + allowed) / Math.max(1, taken));
-        if (!isAnswered || taken - fastestPing > allowed) {
-            linkBytes = Math.max(MIN_LINK_BYTES, isAnswered ? Math.min(linkBytes, fitting) : linkBytes / 2);
-        } else if (!waiting.isEmpty()) {
-            boolean hasNoQueue = taken - fastestPing < allowed / 8
-                    && taken < group.timing().electionTimeoutMin().toNanos() / 2;
-            long wanted = hasNoQueue ? 2 * slot.bytesOnLink : Math.min(fitting, 2 * linkBytes);
-            linkBytes = Math.max(linkBytes, Math.min(wanted, group.limits().windowBytes()));
-        }
+    }
+
+    private LinkCapacity newCapacity() {
+        return new LinkCapacity(
+                group.timing().electionTimeoutMin().toNanos(), group.limits().windowBytes());
     }
 
     /** Where commits are fast, the command is answered together with its ping, which is then cancelled. */

@@ -7,11 +7,13 @@ import java.time.Duration;
 /**
  * How many bytes of data a request to one peer, or its answer, may have: as many as the connection carries in a moment,
  * so that heartbeats get through in between, and no more than the peer takes. It begins small, doubles when data arrive
- * in time, and halves when they are held up. On the loop only.
+ * in time, and halves when they are held up. If even small ones are held up, fewer of them may be under way. On the
+ * loop only.
  */
 public final class PeerRequestSizer {
 
     private static final int MIN_BYTES = 1024;
+    private static final int MIN_COUNT = 2;
     private static final int FIRST_BYTES = 4 * 1024;
     /** What the slowest usable connection carries in an election timeout. */
     private static final int MIN_CARRIED_BYTES = 16 * 1024;
@@ -24,6 +26,8 @@ public final class PeerRequestSizer {
 
     private int maxBytes;
     private int bytes;
+    /** Below the window only if even a window of small requests was held up. */
+    private int count;
     /** Requests from before the size changed tell nothing of the present one. */
     private long changedAt;
     /** How long an answer takes if nothing else is under way. */
@@ -47,6 +51,7 @@ public final class PeerRequestSizer {
     /** @param window how many requests may be under way together */
     public PeerRequestSizer(int maxBytes, int window, RaftTiming timing, NodeTime time) {
         this.window = window;
+        this.count = window;
         this.time = time;
         this.maxDelay = timing.electionTimeoutMin().toNanos() / 2;
         this.maxBytes = maxBytes;
@@ -63,6 +68,11 @@ public final class PeerRequestSizer {
     /** The most bytes of data for the next request; a single entry may exceed it. */
     public int bytes() {
         return bytes;
+    }
+
+    /** Whether the connection is too narrow for one more request beside so many. */
+    public boolean isFullWith(int inFlightCount) {
+        return count < window && inFlightCount >= count;
     }
 
     /** Whether the connection has shown that it carries requests of the largest size. */
@@ -86,6 +96,11 @@ public final class PeerRequestSizer {
         if (isDelayed(sentAt) && clearedAt - sentAt <= 0) {
             needsProbe = true;
             inTimeCount = 0;
+        } else if (count < window) {
+            if (sentAt - changedAt >= 0 && ++inTimeCount >= count) {
+                count++;
+                change(bytes);
+            }
         } else if (byteCount > bytes / 2 && sentAt - changedAt >= 0 && ++inTimeCount >= window) {
             change(Math.min(maxBytes, grown(bytesInFlight, sentAt)));
         }
@@ -125,22 +140,30 @@ public final class PeerRequestSizer {
         fastest = Math.min(fastest, time.nanos() - sentAt);
     }
 
-    /** A request that has overtaken the data was answered. Smaller requests would not have made it faster. */
+    /**
+     * A request that may have overtaken the data was answered. Smaller requests would not have made it faster, unless
+     * they are so small that all of them were in the socket already.
+     */
     public void answeredAheadOfData(long sentAt) {
-        overtaking = Math.min(time.nanos() - sentAt, 2 * maxDelay);
+        overtaking = bytes > FIRST_BYTES ? Math.min(time.nanos() - sentAt, 2 * maxDelay) : 0;
     }
 
     /** The connection carries less than was sent. */
     public void delayed(long sentAt) {
         if (sentAt - changedAt >= 0) {
-            change(bytes / 2);
+            shrinkTo(bytes / 2);
         }
     }
 
     public void unanswered(long sentAt) {
         if (sentAt - changedAt >= 0) {
-            change(Math.min(FIRST_BYTES, bytes / 2));
+            shrinkTo(Math.min(FIRST_BYTES, bytes / 2));
         }
+    }
+
+    private void shrinkTo(int next) {
+        count = bytes > FIRST_BYTES ? count : Math.max(Math.min(window, MIN_COUNT), count / 2);
+        change(next);
     }
 
     /** The peer never takes this much at a time. */

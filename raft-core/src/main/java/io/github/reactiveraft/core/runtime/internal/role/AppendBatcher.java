@@ -61,6 +61,9 @@ final class AppendBatcher {
 
     /** A backlog gets more requests only once they have their largest size, which a narrow link never allows. */
     private boolean hasRoom() {
+        if (size.isFullWith(progress.inFlightCount())) {
+            return false;
+        }
         if (progress.inFlightCount() < FREE_COUNT) {
             return true;
         }

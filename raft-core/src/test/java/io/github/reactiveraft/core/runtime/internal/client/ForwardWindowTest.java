@@ -60,7 +60,17 @@ class ForwardWindowTest {
         IntStream.range(0, 100).forEach(number -> submit(window, number));
         bench.passMillis(1_900);
 
-        assertThat(sent).hasSize(2);
+        assertThat(sent).hasSize(1);
+    }
+
+    @Test
+    void onANarrowLinkOnlyAFewCommandsWaitForTheLeader() {
+        ForwardWindow window = withPings(Mono.delay(Duration.ofMillis(300), bench.loop));
+
+        IntStream.range(0, 1_000).forEach(number -> submit(window, number, 1024));
+        bench.passMillis(60_000);
+
+        assertThat(sent).hasSizeBetween(8, 32);
     }
 
     @Test

@@ -53,6 +53,21 @@ class PeerRequestSizerTest {
     }
 
     @Test
+    void fewerAreUnderWayWhileEvenSmallOnesAreHeldUp() {
+        PeerRequestSizer ofFour =
+                new PeerRequestSizer(most, 4, bench.group().settings().timing(), bench.time);
+
+        ofFour.delayed(bench.time.nanos());
+        assertThat(ofFour.isFullWith(1)).isFalse();
+        assertThat(ofFour.isFullWith(2)).isTrue();
+
+        for (int i = 0; i < 2 + 3; i++) {
+            ofFour.answered(100, bench.time.nanos());
+        }
+        assertThat(ofFour.isFullWith(30)).isFalse();
+    }
+
+    @Test
     void smallRequestsProveNothingOfLargeOnes() {
         for (int i = 0; i < 100; i++) {
             answer(100, 1);

@@ -1,0 +1,80 @@
+package io.github.reactiveraft.core.runtime.internal.client;
+
+/**
+ * How many bytes of commands the link to one leader carries in a moment, as the delays of the pings behind them show.
+ * It begins small, and doubles while the pings meet no queue. Not thread-safe.
+ */
+final class LinkCapacity {
+
+    /**
+     * Well below what a leader keeps in flight, so that on hosts the commands of one group leave room for the entries
+     * of another.
+     */
+    private static final long MIN_BYTES = 2 * 1024;
+
+    /** More could fill a narrow link for longer than an election timeout before the first ping is answered. */
+    private static final long FIRST_BYTES = 4 * 1024;
+
+    /** A link is narrow if it has a queue with less than this on it. */
+    private static final long NARROW_BYTES = 32 * 1024;
+
+    /** So many times the bytes on a narrow link may wait for their answers, which leaves time for the disks. */
+    private static final int UNANSWERED_FACTOR = 4;
+
+    /**
+     * The queue on the link may delay a ping by this part of the shortest election timeout. Answers to the leader's
+     * entries may wait in the same queue, and so would slow down the replication.
+     */
+    private static final int DELAY_PART = 8;
+
+    private final long electionNanos;
+    private final long windowBytes;
+
+    private long bytes = FIRST_BYTES;
+    private long fastestPing = Long.MAX_VALUE;
+    private boolean hasQueue;
+
+    /** @param electionNanos the shortest election timeout */
+    LinkCapacity(long electionNanos, long windowBytes) {
+        this.electionNanos = electionNanos;
+        this.windowBytes = windowBytes;
+    }
+
+    /** The most bytes that may be on the link. */
+    long bytes() {
+        return bytes;
+    }
+
+    /**
+     * The most bytes that may wait for their answers. On a narrow link, commands that would only wait on the leader
+     * must not take the room that replication needs.
+     */
+    long unansweredBytes() {
+        return hasQueue && bytes < NARROW_BYTES ? Math.min(windowBytes, UNANSWERED_FACTOR * bytes) : windowBytes;
+    }
+
+    void onPingLost() {
+        hasQueue = true;
+        bytes = Math.max(MIN_BYTES, bytes / 2);
+    }
+
+    /**
+     * A ping behind so many bytes was answered after so many nanoseconds.
+     *
+     * @param isWanted whether commands wait for room
+     */
+    void onPing(long bytesOnLink, long taken, boolean isWanted) {
+        long allowed = electionNanos / DELAY_PART;
+        // At the least limit, a delay is not that of a queue of this window: the way itself has become longer.
+        fastestPing = bytes == MIN_BYTES ? taken : Math.min(fastestPing, taken);
+        hasQueue = taken - fastestPing >= allowed / 8 || taken >= electionNanos / 2;
+        // So many bytes would have taken just the allowed time.
+        long fitting = (long) (bytesOnLink * (double) (fastestPing + allowed) / Math.max(1, taken));
+        if (taken - fastestPing > allowed) {
+            bytes = Math.max(MIN_BYTES, Math.min(bytes, fitting));
+        } else if (isWanted) {
+            long wanted = hasQueue ? Math.min(fitting, 2 * bytes) : 2 * bytesOnLink;
+            bytes = Math.max(bytes, Math.min(wanted, windowBytes));
+        }
+    }
+}
