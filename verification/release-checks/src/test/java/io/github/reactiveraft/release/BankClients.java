@@ -125,6 +125,10 @@ final class BankClients implements AutoCloseable {
                 .orElseThrow();
     }
 
+    void awaitCommandVersion(int version) {
+        await(admin().commandVersions(), versions -> versions.inForce() == version);
+    }
+
     /** The first event that waits for the auditor. It stays there. */
     Delivery<Bank.Paid> firstAudit() {
         Sinks.One<Delivery<Bank.Paid>> first = Sinks.one();

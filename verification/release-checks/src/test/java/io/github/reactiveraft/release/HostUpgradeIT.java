@@ -41,6 +41,8 @@ class HostUpgradeIT {
 
     private static final String[] HELD_AT_TWO = {"--hosting", "true", "--store", "heap", "--max-feature-level", "2"};
 
+    private static final String[] HELD_AT_THREE = {"--hosting", "true", "--store", "heap", "--max-feature-level", "3"};
+
     private final List<BankClients> groups = new ArrayList<>();
     private final AtomicBoolean isOver = new AtomicBoolean();
 
@@ -89,13 +91,28 @@ class HostUpgradeIT {
             try (Stream<Path> files = Files.walk(directory)) {
                 assertThat(files).anyMatch(file -> file.endsWith("needs-journal"));
             }
-            hosts.startAll(next, HOSTING);
+            hosts.startAll(next, HELD_AT_THREE);
             IntStream.range(0, COUNT).forEach(hosts::awaitReady);
             groups.forEach(BankClients::pay);
         }
+
+        groups.forEach(BankClients::assertNothingIsLostDoubledOrChanged);
+    }
+
+    @Test
+    void hostsOfTheLastReleaseAreUpgradedRolledBackAndSwitched(@TempDir Path directory) throws IOException {
+        start(Release.V0_5, directory);
         CompletableFuture<Void> load = startLoad();
+
+        replace(0, PRESENT, HELD_AT_THREE);
+        kill(1);
+        replace(1, PRESENT, HELD_AT_THREE);
+        replace(2, PRESENT, HELD_AT_THREE);
+        takeSnapshots(1);
+        IntStream.range(0, COUNT).forEach(host -> replace(host, released, HOSTING));
         hosts.roll(PRESENT, HOSTING);
-        replace(1, released, HOSTING);
+        groups.forEach(group -> group.awaitCommandVersion(4));
+        assertEveryHostLeadsEveryGroup();
 
         finish(load);
     }
