@@ -244,6 +244,7 @@ final class ForwardWindow {
         if (sentUpTo - Math.max(pingedUpTo, arrivedUpTo) >= capacity.bytes() / 2) {
             pingedUpTo = sentUpTo;
             slot.bytesOnLink = sentUpTo - arrivedUpTo;
+            slot.isProbe = capacity.onPingSent();
         }
     }
 
@@ -260,10 +261,13 @@ final class ForwardWindow {
 
     private synchronized void onPing(Slot slot, boolean isAnswered) {
         arrivedUpTo = Math.max(arrivedUpTo, slot.end);
-        if (isAnswered) {
-            capacity.onPing(slot.bytesOnLink, group.time().nanos() - slot.sentAt, !waiting.isEmpty());
-        } else {
+        long taken = group.time().nanos() - slot.sentAt;
+        if (!isAnswered) {
             capacity.onPingLost();
+        } else if (slot.isProbe) {
+            capacity.onProbe(slot.bytesOnLink, taken);
+        } else {
+            capacity.onPing(slot.bytesOnLink, taken, !waiting.isEmpty());
         }
     }
 
@@ -356,6 +360,7 @@ final class ForwardWindow {
         /** How many bytes were on the link with it, if a ping follows it; else 0. */
         long bytesOnLink;
 
+        boolean isProbe;
         long sentAt;
         long seenAnsweredUpTo;
 

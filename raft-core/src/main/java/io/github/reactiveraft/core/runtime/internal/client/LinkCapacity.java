@@ -15,7 +15,7 @@ final class LinkCapacity {
     /** More could fill a narrow link for longer than an election timeout before the first ping is answered. */
     private static final long FIRST_BYTES = 4 * 1024;
 
-    /** A link is narrow if it has a queue with less than this on it. */
+    /** A link is narrow if it holds up pings with less than this on it. */
     private static final long NARROW_BYTES = 32 * 1024;
 
     /** So many times the bytes on a narrow link may wait for their answers, which leaves time for the disks. */
@@ -27,12 +27,20 @@ final class LinkCapacity {
      */
     private static final int DELAY_PART = 8;
 
+    /** After so many pings in a row that seem to have met a queue, a probe shows whether the way has become longer. */
+    private static final int PROBE_AFTER = 64;
+
     private final long electionNanos;
     private final long windowBytes;
 
     private long bytes = FIRST_BYTES;
     private long fastestPing = Long.MAX_VALUE;
-    private boolean hasQueue;
+    /** How many bytes were before a ping that took about that long. */
+    private long fastestBytes;
+
+    private boolean isHeldUp;
+    private int queuedCount;
+    private boolean isProbing;
 
     /** @param electionNanos the shortest election timeout */
     LinkCapacity(long electionNanos, long windowBytes) {
@@ -42,7 +50,7 @@ final class LinkCapacity {
 
     /** The most bytes that may be on the link. */
     long bytes() {
-        return bytes;
+        return isProbing ? MIN_BYTES : bytes;
     }
 
     /**
@@ -50,11 +58,27 @@ final class LinkCapacity {
      * must not take the room that replication needs.
      */
     long unansweredBytes() {
-        return hasQueue && bytes < NARROW_BYTES ? Math.min(windowBytes, UNANSWERED_FACTOR * bytes) : windowBytes;
+        return isHeldUp && bytes < NARROW_BYTES ? Math.min(windowBytes, UNANSWERED_FACTOR * bytes) : windowBytes;
+    }
+
+    /** Returns whether this ping is a probe, which has almost nothing before it. */
+    boolean onPingSent() {
+        boolean isProbe = isProbing;
+        // The link empties right behind a ping, so that the answer tells when it is empty.
+        isProbing = queuedCount >= PROBE_AFTER;
+        return isProbe;
+    }
+
+    /** A probe was answered after so many nanoseconds. */
+    void onProbe(long bytesOnLink, long taken) {
+        fastestPing = taken;
+        fastestBytes = bytesOnLink;
+        queuedCount = 0;
+        isProbing = false;
     }
 
     void onPingLost() {
-        hasQueue = true;
+        isHeldUp = true;
         bytes = Math.max(MIN_BYTES, bytes / 2);
     }
 
@@ -65,9 +89,16 @@ final class LinkCapacity {
      */
     void onPing(long bytesOnLink, long taken, boolean isWanted) {
         long allowed = electionNanos / DELAY_PART;
+        if (bytes == MIN_BYTES || taken < fastestPing - allowed / 8) {
+            fastestBytes = bytesOnLink;
+        }
         // At the least limit, a delay is not that of a queue of this window: the way itself has become longer.
         fastestPing = bytes == MIN_BYTES ? taken : Math.min(fastestPing, taken);
-        hasQueue = taken - fastestPing >= allowed / 8 || taken >= electionNanos / 2;
+        // A long way differs from a narrow link only in that more bytes take no longer.
+        boolean mayBeNarrow = taken >= electionNanos / 2 && bytesOnLink < fastestBytes + MIN_BYTES;
+        boolean hasQueue = mayBeNarrow || taken - fastestPing >= allowed / 8;
+        isHeldUp = mayBeNarrow || taken - fastestPing > allowed;
+        queuedCount = hasQueue ? queuedCount + 1 : 0;
         // So many bytes would have taken just the allowed time.
         long fitting = (long) (bytesOnLink * (double) (fastestPing + allowed) / Math.max(1, taken));
         if (taken - fastestPing > allowed) {

@@ -98,7 +98,7 @@ public final class PeerRequestSizer {
             inTimeCount = 0;
         } else if (count < window) {
             if (sentAt - changedAt >= 0 && ++inTimeCount >= count) {
-                count++;
+                count = Math.min(window, count + Math.max(1, count / 2));
                 change(bytes);
             }
         } else if (byteCount > bytes / 2 && sentAt - changedAt >= 0 && ++inTimeCount >= window) {
@@ -151,19 +151,16 @@ public final class PeerRequestSizer {
     /** The connection carries less than was sent. */
     public void delayed(long sentAt) {
         if (sentAt - changedAt >= 0) {
-            shrinkTo(bytes / 2);
+            count = bytes > FIRST_BYTES ? count : Math.max(Math.min(window, MIN_COUNT), count / 2);
+            change(bytes / 2);
         }
     }
 
+    /** This leaves the count as it is, because a peer that is down says nothing of the connection. */
     public void unanswered(long sentAt) {
         if (sentAt - changedAt >= 0) {
-            shrinkTo(Math.min(FIRST_BYTES, bytes / 2));
+            change(Math.min(FIRST_BYTES, bytes / 2));
         }
-    }
-
-    private void shrinkTo(int next) {
-        count = bytes > FIRST_BYTES ? count : Math.max(Math.min(window, MIN_COUNT), count / 2);
-        change(next);
     }
 
     /** The peer never takes this much at a time. */

@@ -15,6 +15,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -65,12 +68,36 @@ class ForwardWindowTest {
 
     @Test
     void onANarrowLinkOnlyAFewCommandsWaitForTheLeader() {
-        ForwardWindow window = withPings(Mono.delay(Duration.ofMillis(300), bench.loop));
+        ForwardWindow window = withPings(pongAfterMillisPerCommand(100));
 
         IntStream.range(0, 1_000).forEach(number -> submit(window, number, 1024));
         bench.passMillis(60_000);
 
         assertThat(sent).hasSizeBetween(8, 32);
+    }
+
+    @Test
+    void longLinkIsNoNarrowOne() {
+        ForwardWindow window = withPings(Mono.delay(Duration.ofMillis(300), bench.loop));
+
+        IntStream.range(0, 1_000).forEach(number -> submit(window, number, 1024));
+        bench.passMillis(6_000);
+
+        assertThat(sent).hasSize(1_000);
+    }
+
+    @Test
+    void wayThatHasBecomeLongerIsNoQueue() {
+        AtomicInteger millis = new AtomicInteger(2);
+        ForwardWindow window = withPings(Mono.defer(() -> Mono.delay(Duration.ofMillis(millis.get()), bench.loop)));
+        submit(window, 0, 3_000);
+        bench.passMillis(10);
+
+        millis.set(60);
+        IntStream.range(1, 3_000).forEach(number -> submit(window, number, 1024));
+        bench.passMillis(6_000);
+
+        assertThat(sent).hasSize(3_000);
     }
 
     @Test
@@ -152,6 +179,18 @@ class ForwardWindowTest {
         commands.get(9).dispose();
 
         assertThat(sent.get(8).answer().currentSubscriberCount()).isZero();
+    }
+
+    /** The link carries one request after the other, and a ping waits behind them. */
+    private Mono<?> pongAfterMillisPerCommand(long millis) {
+        AtomicInteger carriedCount = new AtomicInteger();
+        AtomicLong freeAt = new AtomicLong();
+        return Mono.defer(() -> {
+            long now = bench.loop.now(TimeUnit.MILLISECONDS);
+            long busy = millis * (sent.size() - carriedCount.getAndSet(sent.size()));
+            return Mono.delay(
+                    Duration.ofMillis(freeAt.updateAndGet(free -> Math.max(free, now) + busy) - now), bench.loop);
+        });
     }
 
     private ForwardWindow withPings(Mono<?> pong) {

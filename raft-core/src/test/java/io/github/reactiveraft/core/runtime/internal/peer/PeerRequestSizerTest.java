@@ -68,6 +68,16 @@ class PeerRequestSizerTest {
     }
 
     @Test
+    void peerThatWasDownGetsAWholeWindow() {
+        PeerRequestSizer ofFour =
+                new PeerRequestSizer(most, 4, bench.group().settings().timing(), bench.time);
+
+        ofFour.unanswered(bench.time.nanos());
+
+        assertThat(ofFour.isFullWith(3)).isFalse();
+    }
+
+    @Test
     void smallRequestsProveNothingOfLargeOnes() {
         for (int i = 0; i < 100; i++) {
             answer(100, 1);
