@@ -19,6 +19,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -66,7 +67,12 @@ class BlockingStateMachineTest {
                 .assertNext(leftover -> assertThat(leftover).contains("eraseRemoved()"))
                 .verifyComplete();
 
-        machines.forEach(machine -> machine.canErase = true);
+        machines.forEach(machine -> machine.erasure = () -> {
+            throw new NoSuchMethodError("vacuum");
+        });
+        StepVerifier.create(cluster.drive(erasure)).verifyError(RaftException.Rejected.class);
+
+        machines.forEach(machine -> machine.erasure = Mono::empty);
         StepVerifier.create(cluster.drive(erasure))
                 .expectNextMatches(Erasure::isComplete)
                 .verifyComplete();
@@ -233,7 +239,7 @@ class BlockingStateMachineTest {
         private long visible;
         private int batchCount;
         private int largestBatch;
-        private boolean canErase;
+        private Supplier<Mono<Void>> erasure = BlockingStateMachine.super::eraseRemoved;
 
         @Override
         public void clear() {
@@ -261,7 +267,7 @@ class BlockingStateMachineTest {
 
         @Override
         public Mono<Void> eraseRemoved() {
-            return canErase ? Mono.empty() : BlockingStateMachine.super.eraseRemoved();
+            return erasure.get();
         }
 
         @Override

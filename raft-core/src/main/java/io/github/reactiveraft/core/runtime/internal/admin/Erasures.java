@@ -163,7 +163,8 @@ public final class Erasures {
         try {
             return UserCodeGuard.from(store.eraseRemoved()).then();
         } catch (Throwable thrown) {
-            return Mono.error(thrown);
+            // Otherwise flatMap would rethrow a fatal error, such as a LinkageError, and the erasure would never end.
+            return Mono.<Void>error(thrown).hide();
         }
     }
 
