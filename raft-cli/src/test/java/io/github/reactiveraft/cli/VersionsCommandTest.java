@@ -157,6 +157,20 @@ class VersionsCommandTest extends HostFixture {
     }
 
     @Test
+    void groupThatWasCreatedAfterTheDeployCannotBeRolledBack() {
+        deploy(service().build()::machine);
+        awaitSchema();
+        deploy(service().feature("new").build()::machine);
+        awaitVersions("revision 2");
+
+        raft("groups create b --kind app --replicas 1").done();
+        raft("table ls rows --group b").done();
+
+        assertThat(raft("versions").done()).contains(NEVER + "the creation of a group (group b)");
+        assertThat(raft("versions --json").field("canRollBackApplication")).isEqualTo("false");
+    }
+
+    @Test
     void serviceThatMakesAFieldOptionalCannotBeRolledBack() {
         deploy(service().build()::machine);
         awaitSchema();

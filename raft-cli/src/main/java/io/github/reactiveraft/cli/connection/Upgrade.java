@@ -50,7 +50,8 @@ public record Upgrade(
             String never = "The application cannot be rolled back to a release from before ";
             return switch (type) {
                 case COMMAND_VERSION -> never + "its command version " + version;
-                case FINAL_SCHEMA -> never + "revision " + version + " of its schema";
+                case FINAL_SCHEMA ->
+                    never + (version == 1 ? "the creation of a group" : "revision " + version + " of its schema");
                 case REVOCABLE_SCHEMA ->
                     "The application can be rolled back from revision " + version
                             + " of its schema, but not past a switch that migrates, retires or makes a field optional";
@@ -76,8 +77,8 @@ public record Upgrade(
             int highest = LibraryFeature.levelOf(RELEASES.get(index));
             library.put(RELEASES.get(index), verdict(level > highest, isKnown || highest == LATEST_LEVEL));
         }
-        List<Switch> switches =
-                report.groups().stream().flatMap(Upgrade::switchesOf).toList();
+        List<Switch> switches = Stream.concat(report.groups().stream().flatMap(Upgrade::switchesOf), lateGroups(report))
+                .toList();
         boolean isFinal = switches.stream().anyMatch(one -> one.type() != ApplicationSwitch.REVOCABLE_SCHEMA);
         boolean isTold = releases.keySet().stream().noneMatch(WITHOUT_APPLICATION_SWITCHES::contains);
         return new Upgrade(
@@ -98,6 +99,22 @@ public record Upgrade(
         return Stream.of(ApplicationSwitch.values())
                 .map(type -> new Switch(group.name(), type, group.figures().getOrDefault(type.figure(), 0L)))
                 .filter(one -> one.version() > 0);
+    }
+
+    /** Groups that have begun with a schema to which others of their kind have switched. They know no former one. */
+    private static Stream<Switch> lateGroups(ClusterReport report) {
+        Set<String> switchedKinds = report.groups().stream()
+                .filter(Upgrade::hasChangedSchema)
+                .map(ClusterReport.Group::kind)
+                .collect(Collectors.toSet());
+        return report.groups().stream()
+                .filter(group -> switchedKinds.contains(group.kind()) && !hasChangedSchema(group))
+                .filter(group -> group.replicas().stream().anyMatch(ClusterReport.Replica::current))
+                .map(group -> new Switch(group.name(), ApplicationSwitch.FINAL_SCHEMA, 1));
+    }
+
+    private static boolean hasChangedSchema(ClusterReport.Group group) {
+        return switchesOf(group).anyMatch(one -> one.type() != ApplicationSwitch.COMMAND_VERSION);
     }
 
     private static List<String> holders(ClusterReport report) {
