@@ -3,6 +3,10 @@ package io.github.reactiveraft.test.tables;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.tables.Command;
 import io.github.reactiveraft.tables.Default;
@@ -27,7 +31,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Mono;
 import reactor.test.StepVerifier;
 
@@ -257,6 +263,35 @@ class OrderedConsumerTest {
 
         assertThat(credited).containsExactly(1, 2);
         assertThat(failures).last(InstanceOfAssertFactories.THROWABLE).hasMessageContaining("long ago");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"credit:%s, 1", "%s/credit, 0", "credit-%s, 0"})
+    void workerWarnsOnceOfAPrefixThatHidesTheId(String key, int warningCount) {
+        // A simulation logs only if this logger has a level.
+        Logger logger = (Logger) LoggerFactory.getLogger("io.github.reactiveraft");
+        logger.setLevel(Level.WARN);
+        ListAppender<ILoggingEvent> lines = new ListAppender<>();
+        List<Integer> credited = new ArrayList<>();
+        lines.start();
+        logger.addAppender(lines);
+        try {
+            shop.consume(
+                            PAYMENTS,
+                            delivery -> bank.submit(new Credit("a"), key.replace("%s", delivery.id()))
+                                    .doOnNext(credited::add))
+                    .subscribe();
+            emit("a", 2, 0);
+            hosts.advance(Duration.ofSeconds(5));
+        } finally {
+            logger.detachAppender(lines);
+            logger.setLevel(null);
+        }
+
+        assertThat(credited).containsExactly(1, 2);
+        assertThat(lines.list)
+                .filteredOn(line -> line.getMessage().contains("has a prefix"))
+                .hasSize(warningCount);
     }
 
     @Test

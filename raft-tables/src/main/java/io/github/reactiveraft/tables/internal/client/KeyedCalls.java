@@ -17,6 +17,7 @@ final class KeyedCalls {
             String key, KeyOptions options, RunningEffects running, Function<KeyOptions, Mono<R>> send) {
         Mono<R> plain = send.apply(options);
         return DeferOnce.of(context -> {
+            running.warnIfIdIsHidden(key);
             EffectContext bound = context.getOrDefault(EffectContext.class, null);
             EffectContext effect = bound != null && bound.isIn(key) ? bound : running.find(key);
             if (effect == null) {

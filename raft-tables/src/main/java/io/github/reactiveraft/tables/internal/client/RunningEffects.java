@@ -6,6 +6,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import reactor.core.scheduler.Scheduler;
 
 /**
@@ -14,10 +16,13 @@ import reactor.core.scheduler.Scheduler;
  */
 public final class RunningEffects {
 
+    private static final Logger LOG = LoggerFactory.getLogger(RunningEffects.class);
+
     /** This must be static, because nothing else connects a worker with the client of another service. */
     private static final RunningEffects OF_THIS_PROCESS = new RunningEffects();
 
     private final Map<Long, List<EffectContext>> byEventNumber = new ConcurrentHashMap<>();
+    private volatile boolean hasWarned;
 
     /** Those of the process that a client with this scheduler runs in. */
     static RunningEffects of(Scheduler timers) {
@@ -43,6 +48,16 @@ public final class RunningEffects {
                         all.stream().filter(other -> !other.equals(effect)).toList();
                 return others.isEmpty() ? null : others;
             });
+        }
+    }
+
+    /** Warns once, and does not refuse, because such a key works until an outage is longer than the retention. */
+    void warnIfIdIsHidden(String key) {
+        if (!byEventNumber.isEmpty() && !hasWarned && DeliveryKey.isHiddenIn(key)) {
+            hasWarned = true;
+            LOG.warn("An idempotency key has a prefix before the id of a delivery. It expires like any other key, so"
+                    + " its command can run twice after a long outage. Let the keys of effects begin with"
+                    + " delivery.id(), and change them only while no events wait");
         }
     }
 

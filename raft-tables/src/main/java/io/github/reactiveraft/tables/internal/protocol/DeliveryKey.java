@@ -26,6 +26,12 @@ public record DeliveryKey(String source, long number, String key) {
                 id.group(1), Long.parseLong(id.group(4).substring(0, Integer.parseInt(id.group(2)))), key);
     }
 
+    /** Whether a key has an id behind a prefix that makes {@link #parse} miss it. */
+    public static boolean isHiddenIn(String key) {
+        Matcher id = ID.matcher(key);
+        return id.find() && id.start() > 0;
+    }
+
     /** All events that are so much older than this one, or more, were finished before it was delivered. */
     public long window() {
         Matcher id = ID.matcher(key);
