@@ -8,11 +8,13 @@ import io.github.reactiveraft.tables.Command;
 import io.github.reactiveraft.tables.Refusal;
 import io.github.reactiveraft.tables.Service;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import tools.jackson.databind.annotation.JsonSerialize;
 
+@Tag("slow")
 class UnmaskedJsonTest extends ApplicationFixture {
 
     private static final Optional<Class<?>> VIEW = Optional.of(String.class);

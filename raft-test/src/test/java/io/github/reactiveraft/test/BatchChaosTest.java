@@ -25,6 +25,7 @@ import reactor.core.publisher.Mono;
  * Clients that send bursts of commands and reads, which travel as batches, under random faults. Each command adds
  * another number, so a result shows whose it is, and when it was executed.
  */
+@Tag("slow")
 class BatchChaosTest {
 
     private final Map<Long, Set<Long>> sumsByCommand = new TreeMap<>();

@@ -8,10 +8,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
 
 /** A disk that does not work stops a rolling restart, though the catalog and idle groups have nothing to write. */
+@Tag("slow")
 class HostHealthTest {
 
     @Seeds(2)

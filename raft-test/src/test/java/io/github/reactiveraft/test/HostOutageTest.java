@@ -20,12 +20,14 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import reactor.test.StepVerifier;
 
 /** Operators' procedures while hosts, groups or the catalog are down. */
+@Tag("slow")
 class HostOutageTest {
 
     private static final GroupSpec SHARDS = GroupSpec.of("a", "sum").withShards(6);

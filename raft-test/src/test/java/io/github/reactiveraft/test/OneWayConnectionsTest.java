@@ -15,11 +15,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.test.StepVerifier;
 
 /** Connections that stay broken in one direction. */
+@Tag("slow")
 class OneWayConnectionsTest {
 
     private static final Duration SOON = Duration.ofSeconds(5);

@@ -6,12 +6,14 @@ import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftLimits;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.test.StepVerifier;
 
 /** A client that offers far more than the disks take. */
+@Tag("slow")
 class OverloadedDiskTest {
 
     private static final int PENDING = 200;

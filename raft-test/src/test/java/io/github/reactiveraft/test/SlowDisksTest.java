@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.reactiveraft.api.RaftStatus;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
 import reactor.test.StepVerifier;
 
 /** Disks that take most of a second for a write, which is too little to count as a stall. */
+@Tag("slow")
 class SlowDisksTest {
 
     private static final int FACTOR = 600;

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.reactivestreams.Publisher;
 import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
@@ -21,6 +22,7 @@ import reactor.core.publisher.Mono;
 import reactor.test.StepVerifier;
 
 /** A leader that is much slower than its followers hands over, unless that would not help (ADR 0068). */
+@Tag("slow")
 class SlowLeaderTest {
 
     private static final Duration DETECTION = Duration.ofSeconds(12);

@@ -6,11 +6,13 @@ import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.api.host.GroupSpec;
 import java.util.Map;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.test.StepVerifier;
 
 /** A watch begins after the commands that were acknowledged to its client, and has the next one. */
+@Tag("slow")
 class WatchAfterCommandsTest {
 
     /** Enough for a simulated client to change its member between a command and a watch. */

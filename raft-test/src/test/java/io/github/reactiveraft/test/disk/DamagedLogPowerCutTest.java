@@ -14,6 +14,7 @@ import io.github.reactiveraft.api.spi.StorageException;
 import io.github.reactiveraft.test.contract.LogStorageContract;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * still.
  */
 @ExtendWith(Quiet.class)
+@Tag("slow")
 class DamagedLogPowerCutTest {
 
     private static final EntryBatch LOG = commands(1, 1, 30, 200);

@@ -12,10 +12,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /** Runs every script. With {@code -Dscripts.rewrite=true}, writes into the files what happens now. */
+@Tag("slow")
 class ScriptsTest {
 
     private static final Path SCRIPTS = Path.of("src", "test", "resources", "scripts");

@@ -19,6 +19,7 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.assertj.core.api.SoftAssertions;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import reactor.core.Disposable;
@@ -32,6 +33,7 @@ import reactor.test.StepVerifier;
  * {@code benchmarks busy-groups} has shown how much slower that makes them. The syncs include those of growing log
  * files, and the requests include heartbeats.
  */
+@Tag("slow")
 class BusyGroupsBudgetTest {
 
     private static final int ROUNDS = 50;

@@ -22,12 +22,14 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** A service's leader runs handlers upon writes that are not committed yet. */
+@Tag("slow")
 class OverlappingBatchesTest {
 
     record Count(int paddingChars) implements Command<Long> {}

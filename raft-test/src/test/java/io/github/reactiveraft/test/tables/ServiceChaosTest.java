@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Tag;
  * Failing handlers, expiry, timers, indexes, followers, subscribers, durable consumers, an import and a rolling
  * upgrade, all at once under random faults. Every third seed has a table of three pages.
  */
+@Tag("slow")
 class ServiceChaosTest {
 
     @Seeds(2)

@@ -9,12 +9,14 @@ import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftAdmin;
 import io.github.reactiveraft.test.disk.Quiet;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import reactor.core.scheduler.Scheduler;
 
 /** A cluster that does not come back is reported, with what becomes of each member. */
 @ExtendWith(Quiet.class)
+@Tag("slow")
 class ConvergenceTest {
 
     private final ChaosBench bench = ChaosBench.of(ChaosBench.plan(2));
