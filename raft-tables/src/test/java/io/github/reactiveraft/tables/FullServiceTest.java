@@ -7,6 +7,7 @@ import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.HeapBudget;
 import io.github.reactiveraft.api.LeaderExecution;
 import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.internal.RoomCheck;
 import io.github.reactiveraft.tables.internal.json.Json;
 import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
 import io.github.reactiveraft.tables.internal.protocol.Signature;
@@ -202,6 +203,29 @@ class FullServiceTest {
         assertThat(member.failed()).singleElement().asString().contains("timer/nightly", "-Xmx");
         assertThat(member.rows(ROWS)).isEqualTo("[]");
         assertThat(run("key", tx -> {})).isPositive();
+    }
+
+    @Test
+    void commandBeyondTheBudgetIsRejectedByItsStartUnlessItMayHaveRun() {
+        LeaderExecution execution = member.executions().iterator().next();
+        execution.drawOn(new HeapBudget() {
+            @Override
+            public long messageLimit() {
+                return 2 << 20;
+            }
+        });
+        RoomCheck room = RoomCheck.of(execution);
+        byte[] plain = Json.utf8("{\"Run\":{\"text\":\"cut o");
+
+        room.requireRoomForCommand(plain, 2 << 20);
+        assertThatThrownBy(() -> room.requireRoomForCommand(plain, 3 << 20))
+                .isInstanceOf(RaftException.Rejected.class)
+                .hasMessageContaining("-Xmx");
+        for (String start : List.of("{\"raft-once\":{\"key\":\"cut o", " { \"\\u0072aft-once\": {", "  {  \"raft-o")) {
+            assertThatThrownBy(() -> room.requireRoomForCommand(Json.utf8(start), 3 << 20))
+                    .isInstanceOf(RaftException.Unavailable.class)
+                    .hasMessageContaining("-Xmx");
+        }
     }
 
     @Test

@@ -2,9 +2,12 @@ package io.github.reactiveraft.tables.internal.machine;
 
 import io.github.reactiveraft.api.HeapBudget;
 import io.github.reactiveraft.api.LeaderExecution;
+import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.internal.RoomCheck;
 import io.github.reactiveraft.api.session.LibraryFeature;
 import io.github.reactiveraft.tables.ServiceMessage;
 import io.github.reactiveraft.tables.internal.protocol.JsonMessage;
+import io.github.reactiveraft.tables.internal.protocol.KeyedCommand;
 import io.github.reactiveraft.tables.internal.protocol.Outcomes;
 import io.github.reactiveraft.tables.internal.schema.Binding;
 import io.github.reactiveraft.tables.internal.schema.Definition;
@@ -21,9 +24,9 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Lets the leader of a service run its handlers (ADR 0058). */
-final class ServiceExecution implements LeaderExecution {
+final class ServiceExecution implements LeaderExecution, RoomCheck {
 
-    static final String TOO_LARGE_TEXT =
+    private static final String TOO_LARGE_TEXT =
             "The request or its answer is too large for the heap of a member: send or ask for less at once, or raise -Xmx on the members";
 
     private final Supplier<ServiceState> state;
@@ -75,8 +78,18 @@ final class ServiceExecution implements LeaderExecution {
                 .orElse(0L);
     }
 
+    @Override
+    public void requireRoomForCommand(byte[] start, int length) {
+        if (isTooLarge(length)) {
+            // A rejection would say that the command has never run, but one with a key may have.
+            throw KeyedCommand.mayHaveKey(start)
+                    ? new RaftException.Unavailable(TOO_LARGE_TEXT)
+                    : new RaftException.Rejected(TOO_LARGE_TEXT, null);
+        }
+    }
+
     /** A request or an answer is copied about as often as a transaction. */
-    boolean isTooLarge(int messageBytes) {
+    private boolean isTooLarge(int messageBytes) {
         return messageBytes > TableDefinition.MAX_VALUE_BYTES && messageBytes > budget.messageLimit();
     }
 

@@ -13,7 +13,6 @@ import io.github.reactiveraft.tables.Transaction;
 import io.github.reactiveraft.tables.internal.json.RecordType;
 import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
 import io.github.reactiveraft.tables.internal.protocol.JsonMessage;
-import io.github.reactiveraft.tables.internal.protocol.KeyedCommand;
 import io.github.reactiveraft.tables.internal.protocol.Outcomes;
 import io.github.reactiveraft.tables.internal.protocol.Signature;
 import io.github.reactiveraft.tables.internal.schema.Binding;
@@ -133,12 +132,7 @@ public final class ServiceMachine
             throw new RaftException.Rejected(HIDDEN_BY_WRAPPER, null);
         }
         byte[] json = JsonMessage.bytesOf(message);
-        if (execution.isTooLarge(json.length)) {
-            // A rejection would say that the command has never run, but one with a key may have.
-            throw KeyedCommand.hasKey(json)
-                    ? new RaftException.Unavailable(ServiceExecution.TOO_LARGE_TEXT)
-                    : new RaftException.Rejected(ServiceExecution.TOO_LARGE_TEXT, null);
-        }
+        execution.requireRoomForCommand(json, json.length);
         new CommandCheck(binding, execution.isSwitchedOn()).validate(json);
     }
 

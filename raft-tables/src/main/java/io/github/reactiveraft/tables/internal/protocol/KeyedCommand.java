@@ -73,6 +73,15 @@ public record KeyedCommand(@Nullable String key, byte[] command, KeyOptions opti
         return Json.tagOf(message).equals(NAME);
     }
 
+    /** Judges a message by its first bytes. If they do not have a whole name, it may be this one. */
+    public static boolean mayHaveKey(byte[] start) {
+        try {
+            return hasKey(start);
+        } catch (InvalidValueException cutOff) {
+            return true;
+        }
+    }
+
     public JsonMessage message() {
         return new JsonMessage(
                 key == null

@@ -116,7 +116,7 @@ class HeapLimitsIT {
                 .seeds(addresses.toArray(String[]::new))
                 .timeout(SOON)
                 .connect());
-        closing = client.close();
+        closing = closing.then(client.close());
         return client;
     }
 
@@ -242,6 +242,26 @@ class HeapLimitsIT {
 
         empty(client);
         assertThat(value(fill(5, put))).isEqualTo(5);
+    }
+
+    @Test
+    void requestsThatAFullHeapCouldNotCopyAreRefused() {
+        startAll("node", "heap", "96m");
+        ServiceClient client = ServiceClient.of(connect());
+        value(fill(1_000, n -> client.submit(new Put(n * 100, 100, 0, 10_000))));
+        String text = "x".repeat(16 * MIB - 100);
+        List<ServiceClient> senders =
+                IntStream.range(0, 4).mapToObj(n -> ServiceClient.of(connect())).toList();
+
+        for (int round = 0; round < 3; round++) {
+            assertThat(value(Flux.fromIterable(senders)
+                            .flatMap(sender -> isDone(() -> sender.submit(new Warehouse.Echo(text)))
+                                    .concatWith(isDone(() -> sender.read(new Warehouse.Ask(text)))))
+                            .collectList()))
+                    .containsOnly(false);
+        }
+
+        empty(client);
     }
 
     @Test

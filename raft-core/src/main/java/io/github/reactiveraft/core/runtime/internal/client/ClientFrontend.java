@@ -238,6 +238,11 @@ public final class ClientFrontend<C, Q, R> {
                 Runnable::run);
     }
 
+    /** Refuses a command that is too large for the heap, by its first bytes and its length. */
+    public void requireRoom(byte[] start, int length) {
+        validator.requireRoom(start, length);
+    }
+
     private Mono<Bytes> propose(@Nullable Ticket ticket, Bytes payload, PayloadCodec limited) {
         Proposal proposal = proposal(ticket, payload);
         Mono<R> submission = proposals.submit(proposal, admission.of(ticket, payload));

@@ -243,10 +243,20 @@ public final class ClientReads<Q, R> {
 
     /** Answers another member's query from this node's state. Admitted at once, so subscribe once. */
     Mono<Bytes> answer(Bytes payload) {
+        requireRoom(payload.length());
         Q query = payloads.decode(queryCodec, payload);
         admit();
         return Mono.<R>create(sink -> requests.ask(new PendingRead.Query<>(state, query, null, null, sink, release)))
                 .map(answer -> PayloadCodec.OF_MEMBERS.encode(resultCodec, answer));
+    }
+
+    /** Refuses a query that is too large for the heap, before it is decoded. */
+    public void requireRoom(int length) {
+        if (group.heap().isTooLarge(length)) {
+            throw new RaftException.Rejected(
+                    "The query is too large for the heap of a member: send less at once, or raise -Xmx on the members",
+                    null);
+        }
     }
 
     /** Fails all reads, now and from now on. */

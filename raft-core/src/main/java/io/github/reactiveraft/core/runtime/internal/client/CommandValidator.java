@@ -4,6 +4,7 @@ import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.StateMachine;
+import io.github.reactiveraft.api.internal.RoomCheck;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.session.NamedCodec;
 import io.github.reactiveraft.api.session.PayloadCodec;
@@ -21,6 +22,7 @@ final class CommandValidator<C> {
     private final Supplier<Codec<C>> commandCodec;
     private final PayloadCodec payloads;
     private final RaftLoop loop;
+    private final RoomCheck room;
 
     private volatile long appliedTerm;
 
@@ -30,6 +32,7 @@ final class CommandValidator<C> {
         this.commandCodec = NamedCodec.commands(machine);
         this.payloads = payloads;
         this.loop = loop;
+        this.room = machine.leaderExecution().map(RoomCheck::of).orElse(RoomCheck.NONE);
     }
 
     /** Entries were applied, the last of which has this term; on the loop. */
@@ -43,22 +46,46 @@ final class CommandValidator<C> {
     }
 
     C requireValid(Bytes payload) {
+        if (payload.length() > RoomCheck.SMALL_BYTES) {
+            byte[] start = new byte[RoomCheck.START_BYTES];
+            payload.buffer().get(start);
+            requireRoom(start, payload.length());
+        }
         C command = requireDecodable(payload);
-        boolean isCurrent = appliedTerm == loop.view().term();
+        boolean isCurrent = isCurrent();
         try {
             machine.validate(command);
-        } catch (RaftException.Unavailable later) {
-            throw later;
         } catch (Throwable thrown) {
-            if (!isCurrent) {
-                // The state that has refused it may be far behind the log.
-                throw new RaftException.Unavailable(self + " is still applying its log: try again in a moment");
-            }
-            throw thrown instanceof RaftException.Rejected refused
-                    ? refused
-                    : new RaftException.Rejected("The command is not valid: " + thrown, thrown);
+            throw refusal(thrown, isCurrent);
         }
         return command;
+    }
+
+    /** See {@link RoomCheck#requireRoomForCommand}. */
+    void requireRoom(byte[] start, int length) {
+        boolean isCurrent = isCurrent();
+        try {
+            room.requireRoomForCommand(start, length);
+        } catch (RaftException tooLarge) {
+            throw refusal(tooLarge, isCurrent);
+        }
+    }
+
+    private boolean isCurrent() {
+        return appliedTerm == loop.view().term();
+    }
+
+    private RaftException refusal(Throwable thrown, boolean isCurrent) {
+        if (thrown instanceof RaftException.Unavailable later) {
+            return later;
+        }
+        if (!isCurrent) {
+            // The state that has refused it may be far behind the log.
+            return new RaftException.Unavailable(self + " is still applying its log: try again in a moment");
+        }
+        return thrown instanceof RaftException.Rejected refused
+                ? refused
+                : new RaftException.Rejected("The command is not valid: " + thrown, thrown);
     }
 
     C requireFitsAndValid(Bytes payload) {

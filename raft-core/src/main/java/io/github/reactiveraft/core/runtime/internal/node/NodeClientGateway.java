@@ -18,6 +18,7 @@ import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.ReadMode;
 import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.api.WatchPosition;
+import io.github.reactiveraft.api.internal.RoomCheck;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.api.model.Ticket;
@@ -53,7 +54,7 @@ import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 
 /** The node as clients in other processes see it: all values are encoded, and each client has its own session. */
-public final class NodeClientGateway<C, Q, R> implements ClientGateway, MemberReport.Source {
+public final class NodeClientGateway<C, Q, R> implements ClientGateway, MemberReport.Source, RoomCheck {
 
     private final NamedCodec<Q> queryCodec;
     private final NamedCodec<R> resultCodec;
@@ -110,6 +111,16 @@ public final class NodeClientGateway<C, Q, R> implements ClientGateway, MemberRe
         return mayBeService && ClientGateway.super.needsAdmin(command);
     }
 
+    @Override
+    public void requireRoomForCommand(byte[] start, int length) {
+        frontend.requireRoom(start, length);
+    }
+
+    @Override
+    public void requireRoomForQuery(int length) {
+        frontend.reads().requireRoom(length);
+    }
+
     StaleWatchGuard staleWatches() {
         return staleWatches;
     }
@@ -126,10 +137,10 @@ public final class NodeClientGateway<C, Q, R> implements ClientGateway, MemberRe
 
     @Override
     public Mono<Bytes> read(Bytes query, ReadMode mode) {
-        if (heap.isTooLarge(query.length())) {
-            return Mono.error(new RaftException.Rejected(
-                    "The query is too large for the heap of a member: send less at once, or raise -Xmx on the members",
-                    null));
+        try {
+            requireRoomForQuery(query.length());
+        } catch (RaftException.Rejected tooLarge) {
+            return Mono.error(tooLarge);
         }
         return UserCodeGuard.around(meters.read(
                         Mono.defer(() -> frontend.reads().readOnce(payloads.decode(queryCodec, query), mode)))

@@ -6,6 +6,7 @@ import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftException.Denied;
 import io.github.reactiveraft.api.ReadMode;
 import io.github.reactiveraft.api.ReadToken;
+import io.github.reactiveraft.api.internal.RoomCheck;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.session.MemberReport;
 import io.github.reactiveraft.api.session.NodeReport;
@@ -126,7 +127,7 @@ final class ClientRequestHandler implements RSocket {
         ClientRequest request;
         Context trace;
         try {
-            request = ClientRequest.read(payload, prefix, maxBytes, cluster);
+            request = ClientRequest.read(payload, prefix, maxBytes, cluster, RoomCheck.of(gateway));
             trace = request.operation() == ClientRequest.Operation.SUBMIT
                     ? TraceMetadata.find(payload.sliceMetadata())
                     : Context.empty();

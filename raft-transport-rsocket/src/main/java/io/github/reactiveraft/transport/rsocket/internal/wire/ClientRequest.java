@@ -6,6 +6,7 @@ import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.WatchPosition;
 import io.github.reactiveraft.api.internal.FailureReason;
+import io.github.reactiveraft.api.internal.RoomCheck;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.Ticket;
 import io.github.reactiveraft.api.session.Topics;
@@ -246,11 +247,11 @@ public record ClientRequest(
      * Decodes an untrusted request; the caller releases the payload.
      *
      * @throws RaftException.Rejected if it is malformed, too large, or for another cluster or group
-     * @throws RaftException.Unavailable if it is pinned to another cluster of the same name
+     * @throws RaftException.Unavailable if it is pinned to another cluster of the same name, or cannot be taken now
      */
-    public static ClientRequest read(Payload payload, String prefix, int maxBytes, PinCheck pin) {
+    public static ClientRequest read(Payload payload, String prefix, int maxBytes, PinCheck pin, RoomCheck room) {
         try {
-            return readMetadata(payload, prefix, maxBytes, pin);
+            return readMetadata(payload, prefix, maxBytes, pin, room);
         } catch (IllegalArgumentException | IllegalStateException | IndexOutOfBoundsException malformed) {
             throw new RaftException.Rejected("Malformed metadata: " + malformed.getMessage(), malformed);
         }
@@ -278,7 +279,8 @@ public record ClientRequest(
         return tags.hasNext() ? tags.next() : "";
     }
 
-    private static ClientRequest readMetadata(Payload payload, String prefix, int maxBytes, PinCheck pin) {
+    private static ClientRequest readMetadata(
+            Payload payload, String prefix, int maxBytes, PinCheck pin, RoomCheck room) {
         Operation operation = null;
         Ticket ticket = null;
         long index = -1;
@@ -312,12 +314,23 @@ public record ClientRequest(
             case TOPIC -> MAX_TOPIC_BYTES;
             default -> maxBytes;
         };
-        if (payload.sliceData().readableBytes() > limit) {
-            throw new RaftException.Rejected(
-                    "Request of " + payload.sliceData().readableBytes() + " bytes, at most " + limit, null);
+        ByteBuf data = payload.sliceData();
+        if (data.readableBytes() > limit) {
+            throw new RaftException.Rejected("Request of " + data.readableBytes() + " bytes, at most " + limit, null);
         }
-        return new ClientRequest(
-                operation, ticket, index, position, withMembers, WireFormat.copyOf(payload.sliceData()));
+        if (data.readableBytes() > RoomCheck.SMALL_BYTES) {
+            requireRoom(operation, data, room);
+        }
+        return new ClientRequest(operation, ticket, index, position, withMembers, WireFormat.copyOf(data));
+    }
+
+    private static void requireRoom(Operation operation, ByteBuf data, RoomCheck room) {
+        if (operation == Operation.SUBMIT) {
+            room.requireRoomForCommand(
+                    ByteBufUtil.getBytes(data, data.readerIndex(), RoomCheck.START_BYTES), data.readableBytes());
+        } else if (operation == Operation.READ) {
+            room.requireRoomForQuery(data.readableBytes());
+        }
     }
 
     private static void requireLength(String mime, ByteBuf content, int length) {

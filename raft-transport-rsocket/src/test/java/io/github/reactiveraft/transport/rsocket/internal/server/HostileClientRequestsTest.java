@@ -6,6 +6,7 @@ import io.github.reactiveraft.api.RaftException.Rejected;
 import io.github.reactiveraft.api.fuzz.HostileInputs;
 import io.github.reactiveraft.api.fuzz.Mutator;
 import io.github.reactiveraft.api.fuzz.Trials;
+import io.github.reactiveraft.api.internal.RoomCheck;
 import io.github.reactiveraft.transport.rsocket.internal.wire.ClientRequest;
 import io.github.reactiveraft.transport.rsocket.internal.wire.ClientRequestTest;
 import io.rsocket.Payload;
@@ -32,7 +33,8 @@ class HostileClientRequestsTest {
                         DefaultPayload.create(new byte[3], hostile),
                         ClientRequestTest.PREFIX,
                         10,
-                        ClientRequestTest.WITHOUT_ID);
+                        ClientRequestTest.WITHOUT_ID,
+                        RoomCheck.NONE);
             } catch (Rejected refused) {
                 assertThat(refused).hasMessageNotContaining("null");
             }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException.Rejected;
+import io.github.reactiveraft.api.internal.RoomCheck;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.Ticket;
 import io.github.reactiveraft.api.spi.ClientGateway;
@@ -62,7 +63,7 @@ public class ClientRequestTest {
     void oversizedRequestIsRefused() {
         Payload payload = new ClientRequest(Operation.SUBMIT, null, -1, DATA).payload(PREFIX);
 
-        assertThatThrownBy(() -> ClientRequest.read(payload, PREFIX, 2, WITHOUT_ID))
+        assertThatThrownBy(() -> ClientRequest.read(payload, PREFIX, 2, WITHOUT_ID, RoomCheck.NONE))
                 .isInstanceOf(Rejected.class)
                 .hasMessageContaining("3 bytes");
         payload.release();
@@ -70,7 +71,8 @@ public class ClientRequestTest {
 
     @Test
     void requestWithoutARouteIsRefusedWithTheKnownRoutes() {
-        assertThatThrownBy(() -> ClientRequest.read(DefaultPayload.create("data"), PREFIX, 10, WITHOUT_ID))
+        assertThatThrownBy(
+                        () -> ClientRequest.read(DefaultPayload.create("data"), PREFIX, 10, WITHOUT_ID, RoomCheck.NONE))
                 .isInstanceOf(Rejected.class)
                 .hasMessageContaining(
                         "raft/v1/orders/main/[session, submit, read, batch, watch, leaders, members, plan, cluster,"
@@ -100,7 +102,7 @@ public class ClientRequestTest {
     private static ClientRequest read(ClientRequest request, String prefix) {
         Payload payload = request.payload(PREFIX);
         try {
-            return ClientRequest.read(payload, prefix, 1_000, WITHOUT_ID);
+            return ClientRequest.read(payload, prefix, 1_000, WITHOUT_ID, RoomCheck.NONE);
         } finally {
             payload.release();
         }
