@@ -39,6 +39,7 @@ open module io.github.reactiveraft.api {
             io.github.reactiveraft.core,
             io.github.reactiveraft.transport.rsocket,
             io.github.reactiveraft.tables,
+            io.github.reactiveraft.rocksdb,
             io.github.reactiveraft.spring,
             io.github.reactiveraft.test;
     exports io.github.reactiveraft.api.internal.compat to

@@ -1,4 +1,4 @@
-/** What failures carry for the library's own decisions. Internal: may change in any release. */
+/** What the library's modules share for their own decisions. Internal: may change in any release. */
 @NullMarked
 package io.github.reactiveraft.api.internal;
 
