@@ -28,6 +28,8 @@ public final class PeerRequestSizer {
     private int bytes;
     /** Below the window only if even a window of small requests was held up. */
     private int count;
+    /** The longest delay of a request without data since a whole window was last allowed. */
+    private long longestDelay;
     /** Requests from before the size changed tell nothing of the present one. */
     private long changedAt;
     /** How long an answer takes if nothing else is under way. */
@@ -150,7 +152,17 @@ public final class PeerRequestSizer {
 
     /** The connection carries less than was sent. */
     public void delayed(long sentAt) {
-        if (sentAt - changedAt >= 0) {
+        if (sentAt - changedAt < 0) {
+            return;
+        }
+        long taken = time.nanos() - sentAt;
+        longestDelay = count == window ? taken : Math.max(longestDelay, taken);
+        if (count < window && count == MIN_COUNT && taken > longestDelay / 4 * 3) {
+            // Fewer requests have not made it faster, so the way is long, and they form no queue on it.
+            latency = taken;
+            count = window;
+            change(bytes);
+        } else {
             count = bytes > FIRST_BYTES ? count : Math.max(Math.min(window, MIN_COUNT), count / 2);
             change(bytes / 2);
         }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.reactiveraft.api.RaftLimits;
 import io.github.reactiveraft.core.runtime.Bench;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PeerRequestSizerTest {
 
@@ -65,6 +67,21 @@ class PeerRequestSizerTest {
             ofFour.answered(100, bench.time.nanos());
         }
         assertThat(ofFour.isFullWith(30)).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"600, 600, 600, false", "1200, 600, 300, true"})
+    void wholeWindowReturnsIfFewerRequestsWereNoFaster(int first, int second, int third, boolean isNarrow) {
+        PeerRequestSizer ofEight =
+                new PeerRequestSizer(most, 8, bench.group().settings().timing(), bench.time);
+
+        for (int millis : new int[] {first, second, third, third, third, third}) {
+            long sentAt = bench.time.nanos();
+            bench.passMillis(millis);
+            ofEight.answeredWithoutData(sentAt);
+        }
+
+        assertThat(ofEight.isFullWith(7)).isEqualTo(isNarrow);
     }
 
     @Test
