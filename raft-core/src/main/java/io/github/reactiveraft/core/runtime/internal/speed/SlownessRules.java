@@ -60,11 +60,16 @@ final class SlownessRules {
 
     private final SortedMap<NodeId, Deque<Figures>> history = new TreeMap<>();
 
+    /** The same figures with only the round trips that the members have measured themselves. */
+    private final SortedMap<NodeId, Deque<Figures>> toldHistory = new TreeMap<>();
+
     /**
      * What one round has shown.
      *
      * @param figures of all members; {@link Figures#NONE} for one that has not answered
      * @param roundTripCaps a follower is not blamed for a longer round trip than this
+     * @param isNearMajority whether the leader's own links are fast, so that the caps show how fast the followers' are
+     * @param queueGrowth how many times as long the leader's queue is as the one that the followers have measured with
      * @param catchingUp the followers that get more entries than all others, and so are not blamed for being slow with
      *     them
      */
@@ -72,8 +77,17 @@ final class SlownessRules {
             NodeId leader,
             SortedMap<NodeId, Figures> figures,
             Map<NodeId, Long> roundTripCaps,
+            boolean isNearMajority,
+            double queueGrowth,
             Set<NodeId> catchingUp,
             Set<NodeId> voters) {
+
+        /** A leader that is near a majority sees how fast a follower's link is, also if that has measured nothing. */
+        Figures of(NodeId member) {
+            Figures told = figures.getOrDefault(member, Figures.NONE);
+            Long seen = isNearMajority ? roundTripCaps.get(member) : null;
+            return seen == null ? told : told.withRoundTrip(Math.max(told.roundTrip(), seen));
+        }
 
         long capped(NodeId member, long roundTrip) {
             return Math.min(roundTrip, roundTripCaps.getOrDefault(member, Long.MAX_VALUE));
@@ -83,13 +97,17 @@ final class SlownessRules {
     /** The evidence after one more round. */
     SortedMap<NodeId, Slowness> judge(SortedMap<NodeId, Slowness> before, Round round) {
         history.keySet().retainAll(round.figures().keySet());
-        round.figures().forEach(this::remember);
+        toldHistory.keySet().retainAll(round.figures().keySet());
+        round.figures().forEach((member, told) -> {
+            remember(history, member, round.of(member));
+            remember(toldHistory, member, told);
+        });
         SortedMap<NodeId, Slowness> after = new TreeMap<>();
-        round.figures().forEach((member, figures) -> {
+        round.figures().keySet().forEach(member -> {
             Slowness known = before.get(member);
             Slowness next = slowRound(member, round, before);
             if (next == null && known != null) {
-                next = quietRound(known, figures.of(known.kind()) >= 0);
+                next = quietRound(known, round.of(member).of(known.kind()) >= 0);
             }
             if (next != null) {
                 after.put(member, next);
@@ -98,8 +116,8 @@ final class SlownessRules {
         return after;
     }
 
-    private void remember(NodeId member, Figures figures) {
-        Deque<Figures> recent = history.computeIfAbsent(member, none -> new ArrayDeque<>());
+    private static void remember(Map<NodeId, Deque<Figures>> in, NodeId member, Figures figures) {
+        Deque<Figures> recent = in.computeIfAbsent(member, none -> new ArrayDeque<>());
         recent.addFirst(figures);
         if (recent.size() > COMPARED_ROUNDS) {
             recent.removeLast();
@@ -108,7 +126,7 @@ final class SlownessRules {
 
     /** Null if the member was not slow in this round. */
     private @Nullable Slowness slowRound(NodeId member, Round round, SortedMap<NodeId, Slowness> before) {
-        Figures figures = round.figures().getOrDefault(member, Figures.NONE);
+        Figures figures = round.of(member);
         Slowness known = before.get(member);
         boolean isExcused = round.catchingUp().contains(member) && (known == null || !known.isConfirmed());
         for (Kind measured : isExcused ? List.of(Kind.PAUSES) : MEASURED) {
@@ -168,23 +186,26 @@ final class SlownessRules {
 
     /** The lower median of the other voters, or of the learners if no voter has a figure; else negative. */
     private long ofOthers(NodeId member, Kind kind, Round round) {
+        // What the leader has seen of the followers' links includes its own.
+        boolean isLeadersLink = kind == Kind.LINK && member.equals(round.leader());
         for (boolean ofVoters : List.of(true, false)) {
             long[] ascending = history.keySet().stream()
                     .filter(other -> !other.equals(member) && round.voters().contains(other) == ofVoters)
-                    .mapToLong(other -> comparable(other, kind, round))
+                    .mapToLong(other -> comparable(isLeadersLink ? toldHistory : history, other, kind, round))
                     .filter(figure -> figure >= 0)
                     .sorted()
                     .toArray();
             if (ascending.length > 0) {
-                return ascending[(ascending.length - 1) / 2];
+                long median = ascending[(ascending.length - 1) / 2];
+                return isLeadersLink ? (long) (median * round.queueGrowth()) : median;
             }
         }
         return -1;
     }
 
     /** The leader's round trip is no measure for a follower's, because the leader sends no padded pings. */
-    private long comparable(NodeId other, Kind kind, Round round) {
-        Deque<Figures> recent = history.getOrDefault(other, new ArrayDeque<>());
+    private static long comparable(Map<NodeId, Deque<Figures>> in, NodeId other, Kind kind, Round round) {
+        Deque<Figures> recent = in.getOrDefault(other, new ArrayDeque<>());
         if (recent.stream().limit(FRESH_ROUNDS).allMatch(figures -> figures.of(kind) < 0)
                 || (kind == Kind.LINK && other.equals(round.leader()))) {
             return -1;

@@ -41,6 +41,9 @@ final class SpeedRounds {
 
     private static final Duration ROUND = Duration.ofSeconds(1);
 
+    /** On a very narrow link, a question may wait behind the data for many rounds. Its answer is what shows that. */
+    private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(30);
+
     /** Under a steady load, pings are padded in one of so many rounds, which is fewer than the rules compare. */
     private static final int PADDED_ROUNDS = 4;
 
@@ -60,6 +63,7 @@ final class SpeedRounds {
 
     private long paddedIn = Integer.MIN_VALUE;
     private long paddedBytes;
+    private long formerPaddedBytes;
 
     /** @param bytesAhead that the links to and from the member have carried while this answer was awaited */
     private record Answer(Figures figures, long roundTrip, long bytesAhead) {}
@@ -78,7 +82,7 @@ final class SpeedRounds {
         this.write = write;
     }
 
-    /** Each question ends with its timeout, so only a few rounds overlap. */
+    /** Each question ends with its timeout, which limits how many rounds overlap. */
     Flux<?> run() {
         return Mono.delay(ROUND, group.loop())
                 .repeat()
@@ -98,7 +102,7 @@ final class SpeedRounds {
         SortedMap<NodeId, Long> caps = new TreeMap<>();
         for (PeerClient peer : peers.members()) {
             Answer answer = answers.get(peer.id());
-            figures.put(peer.id(), answer == null ? Figures.NONE : figuresOf(answer));
+            figures.put(peer.id(), answer == null ? Figures.NONE : answer.figures());
             if (answer != null && (isNearMajority() || roundCount - paddedIn <= PADDED_ROUNDS)) {
                 caps.put(peer.id(), answer.roundTrip());
             }
@@ -115,6 +119,8 @@ final class SpeedRounds {
                         group.self(),
                         figures,
                         caps,
+                        isNearMajority(),
+                        queueGrowth(),
                         takeCatchingUp(),
                         views.get().membership().voters()));
         group.probations().slowMembers(after);
@@ -123,10 +129,14 @@ final class SpeedRounds {
                 && after.values().stream().anyMatch(slow -> slow.kind() == Slowness.Kind.DISK && slow.isLikely());
     }
 
-    /** A leader that is near a majority sees how fast a follower's link is, also if that has measured nothing. */
-    private Figures figuresOf(Answer answer) {
-        Figures told = answer.figures();
-        return isNearMajority() ? told.withRoundTrip(Math.max(told.roundTrip(), answer.roundTrip())) : told;
+    /** The result of a padded ping comes with the answer after the next, or later if the links are full. */
+    private double queueGrowth() {
+        long measuredBytes = roundCount - paddedIn < PADDED_ROUNDS ? formerPaddedBytes : paddedBytes;
+        return measuredBytes == 0 ? 1 : Math.max(1, (double) bytesAhead(answers.values()) / (double) measuredBytes);
+    }
+
+    private static long bytesAhead(Collection<Answer> answers) {
+        return answers.stream().mapToLong(Answer::bytesAhead).max().orElse(0);
     }
 
     private boolean isNearMajority() {
@@ -188,12 +198,13 @@ final class SpeedRounds {
     private long padding(Collection<Answer> last) {
         boolean isInDoubt = group.probations().slowMembers().values().stream()
                 .anyMatch(slow -> slow.kind() == Slowness.Kind.LINK && !slow.isConfirmed());
-        long bytes = last.stream().mapToLong(Answer::bytesAhead).max().orElse(0);
+        long bytes = bytesAhead(last);
         // At the beginning of a burst, the last padding may stand for only a small part of the present queue.
         boolean isMeasured = roundCount - paddedIn < PADDED_ROUNDS && bytes <= 2 * paddedBytes;
         if (bytes < MIN_PADDING_BYTES || isMeasured || (isNearMajority() && !isInDoubt)) {
             return 0;
         }
+        formerPaddedBytes = roundCount - paddedIn <= 2 * PADDED_ROUNDS ? paddedBytes : 0;
         paddedIn = roundCount;
         paddedBytes = bytes;
         return bytes;
@@ -204,7 +215,7 @@ final class SpeedRounds {
                 fields, group.probations(), group.probations().slowMembers());
         long sentAt = group.time().nanos();
         long carriedBytes = group.speed().carriedBytes(peer.id());
-        return peer.askBehindData(MessageType.SPEED.message(question), SpeedCheck.TIMEOUT)
+        return peer.askBehindData(MessageType.SPEED.message(question), ANSWER_TIMEOUT)
                 .filter(reply -> views.get().recognises(reply.from()))
                 .map(PeerReply::response)
                 .ofType(Forwarded.class)
