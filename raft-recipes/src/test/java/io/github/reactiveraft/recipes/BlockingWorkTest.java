@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,7 +41,7 @@ class BlockingWorkTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"cancelled", "failed", "replaced", "detached", "after a future", "after a delay"})
-    void lockOutlastsABlockingCallThatWasGivenUp(String how, @TempDir Path directory) {
+    void lockOutlastsABlockingCallThatWasGivenUp(String how, @TempDir Path directory) throws InterruptedException {
         var node = start(directory);
         FencedLock lock = Recipes.over(node).lock("invoice");
         Sinks.One<String> timeout = Sinks.one();
@@ -59,7 +60,7 @@ class BlockingWorkTest {
             default -> call;
         };
         Disposable guard = lock.guard(work).onErrorComplete().subscribe();
-        begun.acquireUninterruptibly();
+        assertThat(begun.tryAcquire(WAIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
 
         timeout.tryEmitValue("now").orThrow();
         guard.dispose();
@@ -80,12 +81,12 @@ class BlockingWorkTest {
     }
 
     @Test
-    void closeKeepsALockUntilItsBlockingCallHasReturned(@TempDir Path directory) {
+    void closeKeepsALockUntilItsBlockingCallHasReturned(@TempDir Path directory) throws InterruptedException {
         var node = start(directory);
         Recipes closing = Recipes.over(node);
         FencedLock other = Recipes.over(node).lock("invoice");
         closing.lock("invoice").guard(call).onErrorComplete().subscribe();
-        begun.acquireUninterruptibly();
+        assertThat(begun.tryAcquire(WAIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
 
         CompletableFuture<Void> closed = closing.close().toFuture();
 
@@ -104,11 +105,11 @@ class BlockingWorkTest {
     }
 
     @Test
-    void closeEndsButKeepsTheLockIfItsBlockingCallDoesNotReturn(@TempDir Path directory) {
+    void closeEndsButKeepsTheLockIfItsBlockingCallDoesNotReturn(@TempDir Path directory) throws InterruptedException {
         var node = start(directory);
         Recipes closing = Recipes.over(node, WAIT.multipliedBy(2));
         closing.lock("invoice").guard(call).onErrorComplete().subscribe();
-        begun.acquireUninterruptibly();
+        assertThat(begun.tryAcquire(WAIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
 
         try {
             StepVerifier.create(closing.close()).expectComplete().verify(WAIT);

@@ -29,11 +29,12 @@ record Overlay(String name, Path classes) {
         SortedMap<String, String> sources = new TreeMap<>();
         String recipes = "/java/io/github/reactiveraft/recipes";
         for (String folder : List.of("src/test" + recipes, "src/main" + recipes + "/internal", "src/main" + recipes)) {
-            try (Stream<Path> files = Files.list(RECIPES.resolve(folder))) {
+            int depth = folder.endsWith("/internal") ? Integer.MAX_VALUE : 1;
+            try (Stream<Path> files = Files.walk(RECIPES.resolve(folder), depth)) {
                 for (Path file : files.filter(Files::isRegularFile)
                         .filter(file -> !file.endsWith("AdapterExamples.java"))
                         .toList()) {
-                    sources.put("src/main/java/" + file.getFileName(), Files.readString(file));
+                    sources.put("src/main/java/" + RECIPES.relativize(file), Files.readString(file));
                 }
             }
         }
