@@ -14,6 +14,9 @@ public final class PeerRequestSizer {
 
     private static final int MIN_BYTES = 1024;
     private static final int MIN_COUNT = 2;
+    /** After so many equal delays, more requests are tried, because fewer have not helped. */
+    private static final int STEADY_COUNT = 4;
+
     private static final int FIRST_BYTES = 4 * 1024;
     /** What the slowest usable connection carries in an election timeout. */
     private static final int MIN_CARRIED_BYTES = 16 * 1024;
@@ -28,8 +31,10 @@ public final class PeerRequestSizer {
     private int bytes;
     /** Below the window only if even a window of small requests was held up. */
     private int count;
-    /** The longest delay of a request without data since a whole window was last allowed. */
-    private long longestDelay;
+    /** How many delays in a row were within an eighth of the first of them. */
+    private int steadyCount;
+
+    private long steadyDelay;
     /** Requests from before the size changed tell nothing of the present one. */
     private long changedAt;
     /** How long an answer takes if nothing else is under way. */
@@ -138,6 +143,7 @@ public final class PeerRequestSizer {
             delayed(sentAt);
         } else {
             clearedAt = sentAt;
+            steadyCount = 0;
         }
         fastest = Math.min(fastest, time.nanos() - sentAt);
     }
@@ -156,15 +162,20 @@ public final class PeerRequestSizer {
             return;
         }
         long taken = time.nanos() - sentAt;
-        longestDelay = count == window ? taken : Math.max(longestDelay, taken);
-        if (count < window && count == MIN_COUNT && taken > longestDelay / 4 * 3) {
-            // Fewer requests have not made it faster, so the way is long, and they form no queue on it.
-            latency = taken;
-            count = window;
-            change(bytes);
-        } else {
+        if (bytes > FIRST_BYTES || Math.abs(taken - steadyDelay) > steadyDelay / 8) {
+            steadyDelay = taken;
+            steadyCount = 0;
+        }
+        if (++steadyCount <= STEADY_COUNT) {
             count = bytes > FIRST_BYTES ? count : Math.max(Math.min(window, MIN_COUNT), count / 2);
             change(bytes / 2);
+        } else if (count < window) {
+            count = Math.min(window, 2 * count);
+            change(bytes);
+        } else {
+            // A long way differs from a narrow link only in that more requests take no longer.
+            latency = taken;
+            steadyCount = 0;
         }
     }
 

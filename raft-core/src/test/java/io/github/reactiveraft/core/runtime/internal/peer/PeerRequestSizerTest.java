@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.reactiveraft.api.RaftLimits;
 import io.github.reactiveraft.core.runtime.Bench;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -70,18 +71,23 @@ class PeerRequestSizerTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"600, 600, 600, false", "1200, 600, 300, true"})
-    void wholeWindowReturnsIfFewerRequestsWereNoFaster(int first, int second, int third, boolean isNarrow) {
+    @CsvSource({"600, 0, 0, false", "600, 0, 2000, false", "300, 100, 0, true"})
+    void wholeWindowReturnsIfMoreRequestsTakeNoLonger(int way, int perRequest, int firstStall, boolean isNarrow) {
         PeerRequestSizer ofEight =
                 new PeerRequestSizer(most, 8, bench.group().settings().timing(), bench.time);
 
-        for (int millis : new int[] {first, second, third, third, third, third}) {
+        for (int probe = 0; probe < 30; probe++) {
+            long inFlight = IntStream.range(0, 8)
+                    .filter(count -> !ofEight.isFullWith(count))
+                    .count();
             long sentAt = bench.time.nanos();
-            bench.passMillis(millis);
+            bench.passMillis(way + perRequest * inFlight + (probe == 0 ? firstStall : 0));
             ofEight.answeredWithoutData(sentAt);
-        }
 
-        assertThat(ofEight.isFullWith(7)).isEqualTo(isNarrow);
+            if (probe >= 8) {
+                assertThat(ofEight.isFullWith(7)).as("after probe %d", probe).isEqualTo(isNarrow);
+            }
+        }
     }
 
     @Test
