@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class LimitsRunTest {
     @ParameterizedTest(name = "seed {0}")
-    @ValueSource(longs = {15, 31, 47})
+    @ValueSource(longs = {15, 31, 63, 79, 111})
     void serviceGetsOutAgainByItself(long seed) {
         ChaosReport report = SweepSeeds.run(seed, "LimitsRunTest, seed " + seed);
 
