@@ -199,7 +199,8 @@ final class Repairs<C, Q, R> {
 
     private static boolean asksForRestart(Host<?, ?, ?> host) {
         return host.node()
-                .filter(node -> node.diagnosis().sentence().endsWith("and restart it"))
+                .map(node -> node.diagnosis().sentence())
+                .filter(advice -> advice.endsWith("and restart it") || advice.endsWith("and restart " + host.id()))
                 .isPresent();
     }
 

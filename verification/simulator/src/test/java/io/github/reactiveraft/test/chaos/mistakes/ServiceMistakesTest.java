@@ -17,7 +17,7 @@ class ServiceMistakesTest {
     }
 
     @ParameterizedTest(name = "seed {0}")
-    @ValueSource(longs = {1, 14})
+    @ValueSource(longs = {1, 14, 27_011_800_254L})
     void followersAndConsumersRecoverInTheClusterThatRemains(long seed) {
         MistakeReport report = MistakeRun.of(
                         MistakePlan.of(seed),
