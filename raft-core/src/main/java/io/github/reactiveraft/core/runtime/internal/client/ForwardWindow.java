@@ -262,6 +262,9 @@ final class ForwardWindow {
     private synchronized void onPing(Slot slot, boolean isAnswered) {
         arrivedUpTo = Math.max(arrivedUpTo, slot.end);
         long taken = group.time().nanos() - slot.sentAt;
+        if (capacity.isMuchLessThan(waitingBytes)) {
+            group.speed().linkIsFull(slot.leader);
+        }
         if (!isAnswered) {
             capacity.onPingLost();
         } else if (slot.isProbe) {

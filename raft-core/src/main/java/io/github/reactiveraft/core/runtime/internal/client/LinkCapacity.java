@@ -61,6 +61,11 @@ final class LinkCapacity {
         return isHeldUp && bytes < NARROW_BYTES ? Math.min(windowBytes, UNANSWERED_FACTOR * bytes) : windowBytes;
     }
 
+    /** Whether so many bytes would wait long for the link, and not just for the window. */
+    boolean isMuchLessThan(long waitingBytes) {
+        return bytes < windowBytes && waitingBytes > UNANSWERED_FACTOR * bytes;
+    }
+
     /** Returns whether this ping is a probe, which has almost nothing before it. */
     boolean onPingSent() {
         boolean isProbe = isProbing;

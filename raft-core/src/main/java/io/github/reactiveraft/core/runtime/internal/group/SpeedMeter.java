@@ -5,6 +5,7 @@ import io.github.reactiveraft.api.spi.NodeTime;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import reactor.core.publisher.Mono;
@@ -31,7 +32,7 @@ public final class SpeedMeter {
     private final AtomicLong pauseNanos = new AtomicLong();
     private final AtomicInteger snapshotCount = new AtomicInteger();
 
-    /** Two numbers for each node that has been a member since this one started. */
+    /** A few figures for each node that has been a member since this one started. */
     private final Map<NodeId, Link> links = new ConcurrentSkipListMap<>();
 
     private volatile boolean hasSnapshotWork;
@@ -55,7 +56,7 @@ public final class SpeedMeter {
 
     private record Write(long endedAt, long nanos) {}
 
-    private record Link(AtomicLong replicatedBytes, AtomicLong receivedBytes) {}
+    private record Link(AtomicLong replicatedBytes, AtomicLong receivedBytes, AtomicBoolean wasFull) {}
 
     public SpeedMeter(NodeTime time) {
         this.time = time;
@@ -111,6 +112,16 @@ public final class SpeedMeter {
         link(member).receivedBytes().addAndGet(byteCount);
     }
 
+    /** Many commands wait here for room on the link to this leader. */
+    public void linkIsFull(NodeId leader) {
+        link(leader).wasFull().set(true);
+    }
+
+    /** Whether the link to a leader has been full since the last call. */
+    public boolean takeLinkWasFull(NodeId leader) {
+        return link(leader).wasFull().getAndSet(false);
+    }
+
     public long replicatedBytes(NodeId follower) {
         return link(follower).replicatedBytes().get();
     }
@@ -121,7 +132,7 @@ public final class SpeedMeter {
     }
 
     private Link link(NodeId follower) {
-        return links.computeIfAbsent(follower, id -> new Link(new AtomicLong(), new AtomicLong()));
+        return links.computeIfAbsent(follower, id -> new Link(new AtomicLong(), new AtomicLong(), new AtomicBoolean()));
     }
 
     /** Ends the present sample; for one thread. */

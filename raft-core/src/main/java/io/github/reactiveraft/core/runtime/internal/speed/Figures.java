@@ -12,10 +12,18 @@ import io.github.reactiveraft.core.runtime.internal.group.Slowness.Kind;
  * @param roundTrip how long it waits for a majority to answer
  * @param bestRoundTrip the shortest of those since it started
  * @param hasLed whether it has led a group
+ * @param hasFullLink whether many commands have waited for room on its link to the leader
  */
-record Figures(long pauses, long write, long writing, long roundTrip, long bestRoundTrip, boolean hasLed) {
+record Figures(
+        long pauses,
+        long write,
+        long writing,
+        long roundTrip,
+        long bestRoundTrip,
+        boolean hasLed,
+        boolean hasFullLink) {
 
-    static final Figures NONE = new Figures(UNKNOWN, UNKNOWN, UNKNOWN, UNKNOWN, UNKNOWN, false);
+    static final Figures NONE = new Figures(UNKNOWN, UNKNOWN, UNKNOWN, UNKNOWN, UNKNOWN, false, false);
 
     long of(Kind kind) {
         return switch (kind) {
@@ -26,14 +34,14 @@ record Figures(long pauses, long write, long writing, long roundTrip, long bestR
     }
 
     Figures withRoundTrip(long nanos) {
-        return equals(NONE) ? this : new Figures(pauses, write, writing, nanos, bestRoundTrip, hasLed);
+        return equals(NONE) ? this : new Figures(pauses, write, writing, nanos, bestRoundTrip, hasLed, hasFullLink);
     }
 
     String encode() {
-        return Fields.line(pauses, write, writing, roundTrip, bestRoundTrip, hasLed);
+        return Fields.line(pauses, write, writing, roundTrip, bestRoundTrip, hasLed, hasFullLink);
     }
 
     static Figures decode(Fields in) {
-        return new Figures(in.number(), in.number(), in.number(), in.number(), in.number(), in.flag());
+        return new Figures(in.number(), in.number(), in.number(), in.number(), in.number(), in.flag(), in.flag());
     }
 }

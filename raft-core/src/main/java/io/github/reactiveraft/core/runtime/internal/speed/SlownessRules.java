@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,7 +24,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class SlownessRules {
 
-    static final long ROUND_TRIP_FLOOR = Duration.ofMillis(100).toNanos();
+    private static final long ROUND_TRIP_FLOOR = Duration.ofMillis(100).toNanos();
+    /** Followers keep the queue on a full link short, so a leader's round trip then shows only a part of the wait. */
+    private static final long FULL_LINK_FLOOR = ROUND_TRIP_FLOOR / 8;
+
     private static final long WRITE_FLOOR = Duration.ofMillis(50).toNanos();
     private static final long PAUSES_FLOOR = Duration.ofMillis(120).toNanos();
 
@@ -131,7 +135,10 @@ final class SlownessRules {
         boolean isExcused = round.catchingUp().contains(member) && (known == null || !known.isConfirmed());
         for (Kind measured : isExcused ? List.of(Kind.PAUSES) : MEASURED) {
             long own = measured == Kind.LINK ? round.capped(member, figures.roundTrip()) : figures.of(measured);
-            long others = own > floor(measured) ? ofOthers(member, measured, round) : -1;
+            long floor = measured == Kind.LINK && member.equals(round.leader())
+                    ? leadersFloor(round.figures().values().stream())
+                    : floor(measured);
+            long others = own > floor ? ofOthers(member, measured, round) : -1;
             if (others >= 0 && (measured == Kind.DISK ? hasSlowDisk(member, figures, others) : own / RATIO > others)) {
                 // A restart makes a member forget how fast its link once was.
                 boolean wasFast = own / RATIO > figures.bestRoundTrip()
@@ -174,6 +181,11 @@ final class SlownessRules {
                 .filter(writing -> writing >= 0)
                 .average()
                 .orElse(0);
+    }
+
+    /** The longest round trip at which a leader counts as near its followers, who have told these figures. */
+    static long leadersFloor(Stream<Figures> figures) {
+        return figures.anyMatch(Figures::hasFullLink) ? FULL_LINK_FLOOR : ROUND_TRIP_FLOOR;
     }
 
     private static long floor(Kind kind) {

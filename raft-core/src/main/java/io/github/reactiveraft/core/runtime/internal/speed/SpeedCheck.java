@@ -129,6 +129,8 @@ public final class SpeedCheck {
     private Figures take(long measuredRoundTrip) {
         noteRoundTrip(measuredRoundTrip);
         SpeedMeter.Sample sample = group.speed().take();
+        NodeId leader = loop.view().leader();
+        boolean hasFullLink = leader != null && group.speed().takeLinkWasFull(leader);
         return sample.isExcused()
                 ? Figures.NONE
                 : new Figures(
@@ -137,7 +139,8 @@ public final class SpeedCheck {
                         sample.writing(),
                         measuredRoundTrip,
                         bestRoundTrip,
-                        sample.hasLed());
+                        sample.hasLed(),
+                        hasFullLink);
     }
 
     private void noteRoundTrip(long nanos) {

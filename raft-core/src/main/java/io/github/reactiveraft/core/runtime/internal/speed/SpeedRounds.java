@@ -62,8 +62,13 @@ final class SpeedRounds {
     private long roundCount;
 
     private long paddedIn = Integer.MIN_VALUE;
-    private long paddedBytes;
-    private long formerPaddedBytes;
+    private Queue padded = Queue.NONE;
+    private Queue formerPadded = Queue.NONE;
+
+    /** What the leader had ahead of its questions when it asked for padded pings, and how long they took. */
+    private record Queue(long bytes, long roundTrip) {
+        static final Queue NONE = new Queue(0, UNKNOWN);
+    }
 
     /** @param bytesAhead that the links to and from the member have carried while this answer was awaited */
     private record Answer(Figures figures, long roundTrip, long bytesAhead) {}
@@ -129,10 +134,17 @@ final class SpeedRounds {
                 && after.values().stream().anyMatch(slow -> slow.kind() == Slowness.Kind.DISK && slow.isLikely());
     }
 
-    /** The result of a padded ping comes with the answer after the next, or later if the links are full. */
+    /**
+     * The result of a padded ping comes with the answer after the next, or later if the links are full. More bytes that
+     * take no longer are on their way, and form no queue.
+     */
     private double queueGrowth() {
-        long measuredBytes = roundCount - paddedIn < PADDED_ROUNDS ? formerPaddedBytes : paddedBytes;
-        return measuredBytes == 0 ? 1 : Math.max(1, (double) bytesAhead(answers.values()) / (double) measuredBytes);
+        Queue measured = roundCount - paddedIn < PADDED_ROUNDS ? formerPadded : padded;
+        if (measured.bytes() == 0 || measured.roundTrip() <= 0) {
+            return 1;
+        }
+        double ofBytes = (double) bytesAhead(answers.values()) / (double) measured.bytes();
+        return Math.max(1, Math.min(ofBytes, (double) majorityRoundTrip() / (double) measured.roundTrip()));
     }
 
     private static long bytesAhead(Collection<Answer> answers) {
@@ -140,7 +152,11 @@ final class SpeedRounds {
     }
 
     private boolean isNearMajority() {
-        return majorityRoundTrip() <= SlownessRules.ROUND_TRIP_FLOOR;
+        return majorityRoundTrip() <= floor();
+    }
+
+    private long floor() {
+        return SlownessRules.leadersFloor(answers.values().stream().map(Answer::figures));
     }
 
     private Set<NodeId> takeCatchingUp() {
@@ -165,7 +181,8 @@ final class SpeedRounds {
     }
 
     private boolean areAllNear() {
-        return answers.values().stream().allMatch(answer -> answer.roundTrip() <= SlownessRules.ROUND_TRIP_FLOOR);
+        long floor = floor();
+        return answers.values().stream().allMatch(answer -> answer.roundTrip() <= floor);
     }
 
     private long majorityRoundTrip() {
@@ -200,13 +217,13 @@ final class SpeedRounds {
                 .anyMatch(slow -> slow.kind() == Slowness.Kind.LINK && !slow.isConfirmed());
         long bytes = bytesAhead(last);
         // At the beginning of a burst, the last padding may stand for only a small part of the present queue.
-        boolean isMeasured = roundCount - paddedIn < PADDED_ROUNDS && bytes <= 2 * paddedBytes;
+        boolean isMeasured = roundCount - paddedIn < PADDED_ROUNDS && bytes <= 2 * padded.bytes();
         if (bytes < MIN_PADDING_BYTES || isMeasured || (isNearMajority() && !isInDoubt)) {
             return 0;
         }
-        formerPaddedBytes = roundCount - paddedIn <= 2 * PADDED_ROUNDS ? paddedBytes : 0;
+        formerPadded = roundCount - paddedIn <= 2 * PADDED_ROUNDS ? padded : Queue.NONE;
         paddedIn = roundCount;
-        paddedBytes = bytes;
+        padded = new Queue(bytes, majorityRoundTrip());
         return bytes;
     }
 
