@@ -32,6 +32,7 @@ class LoadSweepTest {
                 new LoadCase(Application.hosts(), LoadCheck.OVERLOAD, 27_011_200_022L),
                 new LoadCase(Application.hosts(), LoadCheck.OVERLOAD, 27_011_800_001L),
                 new LoadCase(Application.nodes(), LoadCheck.SLOW_CLUSTER, 6),
+                new LoadCase(Application.hosts(), LoadCheck.SLOW_CLUSTER, 27_012_000_012L),
                 new LoadCase(Application.nodes(), LoadCheck.SLOW_CLUSTER, 27_011_800_012L));
     }
 

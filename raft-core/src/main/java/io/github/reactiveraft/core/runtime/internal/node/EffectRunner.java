@@ -1,5 +1,6 @@
 package io.github.reactiveraft.core.runtime.internal.node;
 
+import io.github.reactiveraft.api.model.RaftResponse.VoteReply;
 import io.github.reactiveraft.api.model.SnapshotAdoption;
 import io.github.reactiveraft.core.protocol.Effect;
 import io.github.reactiveraft.core.protocol.Event.Persisted;
@@ -71,7 +72,16 @@ final class EffectRunner implements Effect.Handler {
         }
         log.follow(effect);
         disk.writing();
+        if (holdsVote(effect)) {
+            roles.electionTimer().voteWaits();
+        }
         writer.offer(effect);
+    }
+
+    private static boolean holdsVote(Effect.Persist write) {
+        return write.hardState() != null
+                && write.then().stream()
+                        .anyMatch(reply -> reply.response() instanceof VoteReply vote && vote.isGranted());
     }
 
     private void settled(boolean isOwn) {
@@ -97,6 +107,9 @@ final class EffectRunner implements Effect.Handler {
                 settled(!adoption.isReset());
                 waiters.adopted(adoption.snapshot());
                 applier.adopted(adoption.snapshot());
+            }
+            if (holdsVote(write)) {
+                roles.electionTimer().voteSent();
             }
         }
         loop.step(new Persisted(group.get(group.size() - 1).writeId()));

@@ -46,6 +46,7 @@ public final class ElectionTimer {
 
     private long lastContact;
     private int stallExtensions;
+    private int unsentVoteCount;
     private @Nullable NodeId lastLeader;
     private long lastLeaderTerm;
     private long resignedTerm;
@@ -80,6 +81,22 @@ public final class ElectionTimer {
             lastLeaderTerm = view.term();
             adaptiveTimeout.heard(view.term(), lastContact);
             backoff.onLeader(view.term());
+        }
+    }
+
+    /**
+     * A vote waits for the disk. Its candidate cannot lead before that, so this node starts no election meanwhile,
+     * which would depose the leader that it is electing.
+     */
+    public void voteWaits() {
+        unsentVoteCount++;
+    }
+
+    /** The vote has left. If the disk has used up a notable part of the timeout, that begins anew. */
+    public void voteSent() {
+        unsentVoteCount--;
+        if (remaining(group.timing().heartbeat()).isZero()) {
+            restart();
         }
     }
 
@@ -142,6 +159,9 @@ public final class ElectionTimer {
                 .map(turn -> early(epoch, turn).concatWith(silences))
                 .startWith(silences)
                 .switchMap(events -> events)
+                .map(event -> unsentVoteCount > 0 && event instanceof ElectionTimeout
+                        ? new ElectionTimeout(epoch, false)
+                        : event)
                 .doFirst(this::restart);
     }
 

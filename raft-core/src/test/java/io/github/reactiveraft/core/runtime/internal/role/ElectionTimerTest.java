@@ -70,6 +70,24 @@ class ElectionTimerTest {
     }
 
     @Test
+    void timeoutCountsFromWhenASlowDiskLetsTheVoteLeave() {
+        drawing(ofMillis(777));
+        ElectionTimer timer = timer();
+
+        bench.script(() -> timer.follower(1))
+                .then(timer::voteWaits)
+                .thenAwait(ofMillis(1_200))
+                .expectNext(LAPSED, new ElectionTimeout(1, false))
+                .then(timer::voteSent)
+                .expectNoEvent(MIN)
+                .expectNext(LAPSED)
+                .expectNoEvent(ofMillis(277))
+                .expectNext(TIMED_OUT)
+                .thenCancel()
+                .verify(Bench.TIMEOUT);
+    }
+
+    @Test
     void contactRestartsTheSilence() {
         ElectionTimer timer = timer();
 
