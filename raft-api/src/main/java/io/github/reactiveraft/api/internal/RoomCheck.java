@@ -21,7 +21,7 @@ public interface RoomCheck {
         return receiver instanceof RoomCheck check ? check : NONE;
     }
 
-    /** @param start at least the first {@link #START_BYTES} of the command, or all of it */
+    /** Judges a command by its length, and by at least its first {@link #START_BYTES}, or all of it. */
     void requireRoomForCommand(byte[] start, int length);
 
     default void requireRoomForQuery(int length) {}
