@@ -140,7 +140,7 @@ public final class PeerRequestSizer {
     public void answeredWithoutData(long sentAt) {
         needsProbe = false;
         if (isDelayed(sentAt)) {
-            delayed(sentAt);
+            probeDelayed(sentAt);
         } else {
             clearedAt = sentAt;
             steadyCount = 0;
@@ -158,6 +158,14 @@ public final class PeerRequestSizer {
 
     /** The connection carries less than was sent. */
     public void delayed(long sentAt) {
+        if (sentAt - changedAt >= 0) {
+            count = bytes > FIRST_BYTES ? count : Math.max(Math.min(window, MIN_COUNT), count / 2);
+            change(bytes / 2);
+        }
+    }
+
+    /** A request without data has met a queue, or the way is longer than was known. */
+    private void probeDelayed(long sentAt) {
         if (sentAt - changedAt < 0) {
             return;
         }
@@ -167,8 +175,7 @@ public final class PeerRequestSizer {
             steadyCount = 0;
         }
         if (++steadyCount <= STEADY_COUNT) {
-            count = bytes > FIRST_BYTES ? count : Math.max(Math.min(window, MIN_COUNT), count / 2);
-            change(bytes / 2);
+            delayed(sentAt);
         } else if (count < window) {
             count = Math.min(window, 2 * count);
             change(bytes);
