@@ -47,7 +47,7 @@ class SilentLeaderTest {
     @ParameterizedTest
     @CsvSource({
         "3, 0.3, 0, 0",
-        "3, 0.5, 0, 120",
+        "3, 0.5, 0, 95",
         "3, 0, 200, 68",
         "3, 0, 1000, 627",
         "3, 0.1, 300, 272",

@@ -137,11 +137,11 @@ public final class ServingCheck<C, Q, R> {
         boolean namesConnection = Stream.concat(diagnosis.members().stream(), Stream.of(leader))
                 .anyMatch(peer ->
                         !isConnected(member.id(), peer) && diagnosis.sentence().contains(peer.value()));
-        // A node that has never had an entry from a leader does not know who leads.
-        boolean isJoining = diagnosis.cause() == Diagnosis.Cause.NOT_ADDED
-                || (diagnosis.cause() == Diagnosis.Cause.CHANGING_MEMBERS
-                        && member.status().lastIndex() == 0);
-        return isSound.test(member.id()) && !isJoining && !isConnected(member.id(), leader) && !namesConnection
+        // A node that no leader has admitted yet does not know who leads.
+        return isSound.test(member.id())
+                        && diagnosis.cause() != Diagnosis.Cause.NOT_ADDED
+                        && !isConnected(member.id(), leader)
+                        && !namesConnection
                 ? Optional.of("does not name a connection that fails: " + diagnosis.sentence())
                 : Optional.empty();
     }
