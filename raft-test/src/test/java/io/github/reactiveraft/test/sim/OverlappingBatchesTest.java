@@ -148,7 +148,9 @@ class OverlappingBatchesTest {
 
     @Test
     void nothingRunsAheadIfTheDisksAreWhatTakesLong() {
-        try (var near = SimCluster.of(service::machine, spec -> spec.disks(StorageSettings.defaults()))) {
+        // Simulated disks are on the heap, which segments of the default size would fill.
+        StorageSettings disks = StorageSettings.defaults().withSegmentBytes(1 << 20);
+        try (var near = SimCluster.of(service::machine, spec -> spec.disks(disks))) {
             near.startAll();
             near.advance(Duration.ofSeconds(5));
             IntStream.range(0, 3).forEach(node -> near.slowFiles(node, 100));
