@@ -91,13 +91,36 @@ public final class NodeDiagnosis {
         List<Problem> all = ofReadiness(facts, view);
         all.addAll(local.inBackground(facts));
         if (local.isOutsider(view) && all.stream().anyMatch(Problem::affectsProbes)) {
-            return new NodeProblems(facts, all);
+            return new NodeProblems(
+                    facts,
+                    all.stream()
+                            .map(problem -> withSilentMembers(problem, view))
+                            .toList());
         }
         List<MemberFacts> members =
                 peers.members().stream().map(peer -> member(peer, view)).toList();
         NodeProblems found =
                 new NodeProblems(facts, DiagnosisRules.complete(facts, all, members, contacts.lateInterval()));
         return facts.hasLeader() ? found : withSuccessor(found, facts, view);
+    }
+
+    /**
+     * A node that is being added may not know who leads, but it knows who does not answer. Its list of the members may
+     * be outdated, so it gives no advice to start them.
+     */
+    private Problem withSilentMembers(Problem problem, RaftView view) {
+        if (problem.code() != ProblemCode.CHANGING_MEMBERS) {
+            return problem;
+        }
+        List<String> silent = peers.members().stream()
+                .filter(peer -> member(peer, view).contact().silence() != null)
+                .map(peer -> peer.id() + " at " + peer.address())
+                .toList();
+        return silent.isEmpty()
+                ? problem
+                : problem.as(
+                        problem.code(),
+                        problem.sentence() + "; it gets no answer from " + DiagnosisPhrases.list(silent));
     }
 
     /** Whether the health of {@link #problems} is ready, without the cost of looking at the other members. */
