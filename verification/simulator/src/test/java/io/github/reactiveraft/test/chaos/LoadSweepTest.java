@@ -25,6 +25,8 @@ class LoadSweepTest {
                 new LoadCase(Application.hosts(), LoadCheck.SLOW_MEMBER, 2),
                 new LoadCase(Application.nodes(), LoadCheck.SLOW_MEMBER, 27_011_800_008L),
                 new LoadCase(Application.hosts(), LoadCheck.SLOW_MEMBER, 27_011_800_013L),
+                new LoadCase(Application.hosts(), LoadCheck.SLOW_MEMBER, 27_011_900_163L),
+                new LoadCase(Application.hosts(), LoadCheck.SLOW_MEMBER, 27_012_100_007L),
                 new LoadCase(Application.service(), LoadCheck.SLOW_MEMBER, 27_012_000_007L),
                 new LoadCase(Application.nodes(), LoadCheck.BURST, 2),
                 new LoadCase(Application.nodes(), LoadCheck.OVERLOAD, 27_011_800_001L),

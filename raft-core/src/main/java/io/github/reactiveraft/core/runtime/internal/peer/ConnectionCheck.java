@@ -120,10 +120,14 @@ public final class ConnectionCheck {
         return canLead(voter, Bytes.empty()).defaultIfEmpty(true);
     }
 
+    /** How long a voter has to say whether it can lead. */
+    public Duration canLeadTimeout() {
+        return timeouts(ANSWER_TIMEOUTS + 1);
+    }
+
     /** False without an answer; empty if the voter's release or the transport does not know the question. */
     private Mono<Boolean> canLead(NodeId voter, Bytes payload) {
-        return Mono.defer(() ->
-                        peers.client(voter).send(MessageType.CAN_LEAD.message(payload), timeouts(ANSWER_TIMEOUTS + 1)))
+        return Mono.defer(() -> peers.client(voter).send(MessageType.CAN_LEAD.message(payload), canLeadTimeout()))
                 .filter(reply -> !OlderPeers.isUnknown(reply.response()))
                 .map(reply -> has(reply, CONNECTED | SOUND))
                 .onErrorReturn(false);

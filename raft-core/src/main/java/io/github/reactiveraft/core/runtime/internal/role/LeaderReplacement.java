@@ -133,12 +133,21 @@ final class LeaderReplacement {
         return Flux.fromIterable(byRank.values())
                 .concatMap(
                         voters -> Flux.fromIterable(voters)
-                                .flatMap(voter -> connections
-                                        .canReplace(voter, group.isMachineStalled())
-                                        .filter(yes -> yes)
-                                        .map(yes -> voter)),
+                                .flatMap(voter ->
+                                        canReplace(voter).filter(yes -> yes).map(yes -> voter)),
                         0)
                 .next();
+    }
+
+    /**
+     * If the leader's own link is so slow that no answer would come in time, the comparison of the speeds has to do. It
+     * has shown that the others reach each other quickly.
+     */
+    private Mono<Boolean> canReplace(NodeId voter) {
+        boolean isTooSlowToAsk = slowness()
+                .filter(own -> own.isOfNetwork() && own.own().compareTo(connections.canLeadTimeout()) > 0)
+                .isPresent();
+        return isTooSlowToAsk ? Mono.just(true) : connections.canReplace(voter, group.isMachineStalled());
     }
 
     /**

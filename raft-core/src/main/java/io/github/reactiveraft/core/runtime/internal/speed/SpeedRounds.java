@@ -15,6 +15,7 @@ import io.github.reactiveraft.core.runtime.internal.group.Slowness;
 import io.github.reactiveraft.core.runtime.internal.peer.MessageType;
 import io.github.reactiveraft.core.runtime.internal.peer.PeerClient;
 import io.github.reactiveraft.core.runtime.internal.peer.PeerClients;
+import io.github.reactiveraft.core.runtime.internal.speed.OpenQuestions.Question;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Set;
@@ -47,6 +48,9 @@ final class SpeedRounds {
     /** Under a steady load, pings are padded in one of so many rounds, which is fewer than the rules compare. */
     private static final int PADDED_ROUNDS = 4;
 
+    /** Round trips that differ by less than this part count as equal. */
+    private static final int STEADY_PART = 32;
+
     /** Fewer bytes delay no ping. */
     private static final int MIN_PADDING_BYTES = 1024;
 
@@ -57,6 +61,7 @@ final class SpeedRounds {
     private final Mono<?> write;
     private final SlownessRules rules = new SlownessRules();
     private final SortedMap<NodeId, Answer> answers = new TreeMap<>();
+    private final SortedMap<NodeId, OpenQuestions> questions = new TreeMap<>();
     private final CatchingUp catchingUp = new CatchingUp();
     private Figures ownBefore = Figures.NONE;
     private long roundCount;
@@ -103,6 +108,10 @@ final class SpeedRounds {
     /** Returns whether a disk is under suspicion, and nothing was written that would show how it is now. */
     private boolean judge() {
         roundCount++;
+        questions.keySet().removeIf(member -> !views.get().membership().hasMember(member));
+        if (majorityRoundTrip() != UNKNOWN && isNearMajority()) {
+            peers.members().forEach(this::noteWait);
+        }
         SortedMap<NodeId, Figures> figures = new TreeMap<>();
         SortedMap<NodeId, Long> caps = new TreeMap<>();
         for (PeerClient peer : peers.members()) {
@@ -132,6 +141,17 @@ final class SpeedRounds {
         figures.keySet().forEach(member -> onJudged(member, isFault(before, member), isFault(after, member)));
         return latest.write() < 0
                 && after.values().stream().anyMatch(slow -> slow.kind() == Slowness.Kind.DISK && slow.isLikely());
+    }
+
+    /**
+     * A follower's round trip is at least as long as a question has waited, unless the transport may have lost that.
+     */
+    private void noteWait(PeerClient peer) {
+        OpenQuestions open = questions.get(peer.id());
+        if (open != null && peer.isReliable() && !answers.containsKey(peer.id())) {
+            open.waitingInQueue(group.speed().replicatedBytes(peer.id()))
+                    .ifPresent(question -> noteAnswer(peer.id(), question, open.lastingFigures()));
+        }
     }
 
     /**
@@ -215,7 +235,7 @@ final class SpeedRounds {
     private long padding(Collection<Answer> last) {
         boolean isInDoubt = group.probations().slowMembers().values().stream()
                 .anyMatch(slow -> slow.kind() == Slowness.Kind.LINK && !slow.isConfirmed());
-        long bytes = bytesAhead(last);
+        long bytes = isDelaySteady() ? Math.min(padded.bytes(), bytesAhead(last)) : bytesAhead(last);
         // At the beginning of a burst, the last padding may stand for only a small part of the present queue.
         boolean isMeasured = roundCount - paddedIn < PADDED_ROUNDS && bytes <= 2 * padded.bytes();
         if (bytes < MIN_PADDING_BYTES || isMeasured || (isNearMajority() && !isInDoubt)) {
@@ -227,21 +247,35 @@ final class SpeedRounds {
         return bytes;
     }
 
+    /** Whether the leader's long round trip is that of the last padding, so that further bytes have formed no queue. */
+    private boolean isDelaySteady() {
+        return !isNearMajority()
+                && roundCount - paddedIn <= PADDED_ROUNDS
+                && Math.abs(majorityRoundTrip() - padded.roundTrip()) < padded.roundTrip() / STEADY_PART;
+    }
+
     private Mono<?> ask(PeerClient peer, String fields) {
         Bytes question = SpeedMessage.encode(
                 fields, group.probations(), group.probations().slowMembers());
-        long sentAt = group.time().nanos();
-        long carriedBytes = group.speed().carriedBytes(peer.id());
+        OpenQuestions open = questions.computeIfAbsent(peer.id(), first -> new OpenQuestions());
+        Question sent = new Question(
+                group.time().nanos(),
+                group.speed().carriedBytes(peer.id()),
+                group.speed().replicatedBytes(peer.id()));
+        open.sent(sent);
         return peer.askBehindData(MessageType.SPEED.message(question), ANSWER_TIMEOUT)
                 .filter(reply -> views.get().recognises(reply.from()))
                 .map(PeerReply::response)
                 .ofType(Forwarded.class)
-                .doOnNext(answer -> answers.put(
-                        peer.id(),
-                        new Answer(
-                                read(peer.id(), answer),
-                                group.time().nanos() - sentAt,
-                                group.speed().carriedBytes(peer.id()) - carriedBytes)));
+                .map(answer -> read(peer.id(), answer))
+                .doOnNext(open::answered)
+                .doOnNext(figures -> noteAnswer(peer.id(), sent, figures))
+                .doOnTerminate(() -> open.ended(sent));
+    }
+
+    private void noteAnswer(NodeId member, Question question, Figures figures) {
+        long bytesAhead = group.speed().carriedBytes(member) - question.carriedBytes();
+        answers.put(member, new Answer(figures, group.time().nanos() - question.sentAt(), bytesAhead));
     }
 
     /** A release that does not know the question refuses it, which still shows the round trip. */
