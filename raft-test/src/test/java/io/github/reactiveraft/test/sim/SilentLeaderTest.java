@@ -42,20 +42,24 @@ class SilentLeaderTest {
         }
     }
 
-    /** @param ofPlainTimeouts the count if every timeout is drawn from the whole range */
+    /**
+     * If half of the messages are lost, the two are close, and the counts of 20 runs vary by more than they differ.
+     *
+     * @param ofPlainTimeouts the count if {@code AdaptiveElectionTimeout} returns every timeout as it was drawn
+     */
     @Tag("sweep")
     @ParameterizedTest
     @CsvSource({
-        "3, 0.3, 0, 0",
-        "3, 0.5, 0, 95",
-        "3, 0, 200, 68",
-        "3, 0, 1000, 627",
-        "3, 0.1, 300, 272",
-        "5, 0.1, 300, 329"
+        "20, 3, 0.3, 0, 0",
+        "160, 3, 0.5, 0, 750",
+        "20, 3, 0, 200, 68",
+        "20, 3, 0, 1000, 627",
+        "20, 3, 0.1, 300, 272",
+        "20, 5, 0.1, 300, 329"
     })
     void lossAndPausesCostNoMoreElectionsThanWithPlainTimeouts(
-            int nodeCount, double loss, int longestPause, long ofPlainTimeouts) {
-        assertThat(falseElections(nodeCount, loss, longestPause)).isLessThanOrEqualTo(ofPlainTimeouts);
+            int runCount, int nodeCount, double loss, int longestPause, long ofPlainTimeouts) {
+        assertThat(falseElections(runCount, nodeCount, loss, longestPause)).isLessThanOrEqualTo(ofPlainTimeouts);
     }
 
     private static Duration failOver(SimCluster<Long, String, Long> cluster) {
@@ -68,10 +72,10 @@ class SilentLeaderTest {
         return cluster.simulation().elapsed().minus(before);
     }
 
-    /** In 20 runs of two minutes. Every three seconds, the leader pauses for up to so many milliseconds. */
-    private static long falseElections(int nodeCount, double loss, int longestPause) {
+    /** In runs of two minutes. Every three seconds, the leader pauses for up to so many milliseconds. */
+    private static long falseElections(int runCount, int nodeCount, double loss, int longestPause) {
         long count = 0;
-        for (long seed = 0; seed < 20; seed++) {
+        for (long seed = 0; seed < runCount; seed++) {
             SimCluster<Long, String, Long> cluster = settled(nodeCount, seed);
             cluster.network().model(NetworkModel.reliable().withDisturbance(Disturbance.NONE.withLoss(loss)));
             SplittableRandom random = new SplittableRandom(seed);
