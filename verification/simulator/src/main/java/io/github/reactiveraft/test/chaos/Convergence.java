@@ -155,12 +155,12 @@ final class Convergence {
         return machines.trusted().stream().filter(cluster::isLeader).count();
     }
 
-    /** A leader that a change has left without a vote serves on for a moment, and then transfers its leadership. */
+    /** A leader that a change leaves without a vote serves on for a moment, and then transfers its leadership. */
     private boolean isLedByVoter() {
         return machines.trusted().stream()
                 .filter(cluster::isLeader)
                 .map(cluster::id)
-                .anyMatch(cluster.checks().membership()::hasVoter);
+                .anyMatch(cluster.checks().membership().end()::hasVoter);
     }
 
     private long highestTerm() {

@@ -1,6 +1,8 @@
 package io.github.reactiveraft.test.chaos;
 
+import io.github.reactiveraft.api.Members;
 import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftLimits;
 import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.api.SessionPolicy;
@@ -86,6 +88,7 @@ record CrashScript(String name, ChaosPlan plan, List<Act> acts) {
                                 new Act(2_600, (cluster, partitions, machines) -> bootAll(machines)))),
                 new CrashScript("limits that are always reached", plan(9, 3, 1_100, TIGHT, 3, 40), List.of()),
                 new CrashScript("five members", plan(10, 5, 1_200, 1, 120), List.of()),
+                new CrashScript("the leader of two removes itself", plan(12, 2, 3_400, 1, 400), selfRemoval()),
                 // These seeds have a state machine with files, see MachineKind.
                 new CrashScript(FILES_TAKEN, plan(26, 1, 1_600, 2, 40), List.of()),
                 new CrashScript(
@@ -115,6 +118,27 @@ record CrashScript(String name, ChaosPlan plan, List<Act> acts) {
                             () -> "A member that cannot hear the leader has deposed it");
                     partitions.heal();
                 }));
+    }
+
+    /**
+     * The leader is cut off when the joint membership is committed, so it alone has the entry that removes it. Then it
+     * has the longer log, and nobody else can be elected (thesis §4.2.2).
+     */
+    private static List<Act> selfRemoval() {
+        List<Act> acts = new ArrayList<>();
+        acts.add(new Act(1_300, (cluster, partitions, machines) -> cluster.node(leaderNumber(cluster))
+                .ifPresent(leader -> leader.admin()
+                        .changeMembers(Members.of(cluster.id(follower(cluster)).value()))
+                        .onErrorComplete(RaftException.class)
+                        .subscribe(step -> {}, cluster.simulation()::fail))));
+        for (long millis = 1_300; millis < 1_800; millis += 10) {
+            acts.add(new Act(millis, (cluster, partitions, machines) -> {
+                if (cluster.checks().membership().isJoint()) {
+                    partitions.isolate(leader(cluster));
+                }
+            }));
+        }
+        return acts;
     }
 
     /** The lives that the members are in: a member that starts again is another node. */
