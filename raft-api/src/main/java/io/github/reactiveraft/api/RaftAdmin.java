@@ -37,9 +37,9 @@ public interface RaftAdmin {
      *
      * @return the steps; or {@link RaftException.Rejected}, with the reason and nothing changed, if a new member does
      *     not answer, if the new voters that can be reached do not form a majority, or if the members have changed
-     *     since {@link Members#version}; or {@link RaftException.Unavailable} if no leader can be reached. If another
-     *     change replaces this one, a node fails with {@code Unavailable}, and a client in another process with
-     *     {@code Rejected}
+     *     since {@link Members#version}; or {@link RaftException.Unavailable} if no leader can be reached, and then the
+     *     change may go on unless it {@link RaftException#isDefinitelyNotDone}. If another change replaces this one, a
+     *     node fails with {@code Unavailable}, and a client in another process with {@code Rejected}
      */
     default Flux<MemberStep> changeMembers(Members wanted) {
         return Flux.error(unsupported("change the members"));

@@ -1,5 +1,7 @@
 package io.github.reactiveraft.api;
 
+import io.github.reactiveraft.api.internal.FailureDetail;
+import io.github.reactiveraft.api.internal.FailureReason;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -16,9 +18,12 @@ public abstract sealed class RaftException extends RuntimeException {
         super(message, cause);
     }
 
-    /** Whether it is certain that the command was not executed and never will be. */
+    /**
+     * Whether it is certain that the command was not executed and never will be. For a change of the members, the hosts
+     * or the groups, it is false whatever the type if the change may go on without its caller.
+     */
     public boolean isDefinitelyNotDone() {
-        return true;
+        return FailureDetail.find(this, FailureReason.class).orElse(null) != FailureReason.UNFINISHED_CHANGE;
     }
 
     /** This node is not the leader: retry on another one. */

@@ -14,6 +14,7 @@ import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.spi.ClientGateway;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -48,16 +49,23 @@ final class GatewayAdmin implements RaftAdmin, MemberReport.Source {
     /** Continues with another member when one is lost. */
     @Override
     public Flux<MemberStep> changeMembers(Members wanted) {
-        return UserCodeGuard.around(TakeUntil.other(
-                Flux.defer(() -> {
-                    GatewayClient.Attachment<?> to = attachment.get();
-                    Flux<MemberStep> steps = asked(any -> to.gateway().members())
-                            .flatMapMany(now -> new TrackedMembershipChange(to.gateway(), now, wanted)
-                                    .remaining()
-                                    .retryWhen(retries.whileItMayPass()));
-                    return to.pin().within(steps, end -> Mono.just(new RaftException.Rejected(end.message(), null)));
-                }),
-                closed));
+        return UserCodeGuard.around(Flux.defer(() -> {
+            AtomicBoolean isAsked = new AtomicBoolean();
+            return TakeUntil.other(change(wanted, () -> isAsked.set(true)), closed)
+                    .onErrorMap(failure -> isAsked.get(), UnfinishedChange::mark);
+        }));
+    }
+
+    private Flux<MemberStep> change(Members wanted, Runnable beforeRequest) {
+        return Flux.defer(() -> {
+            GatewayClient.Attachment<?> to = attachment.get();
+            Flux<MemberStep> steps = asked(any -> to.gateway().members())
+                    .doOnNext(now -> beforeRequest.run())
+                    .flatMapMany(now -> new TrackedMembershipChange(to.gateway(), now, wanted)
+                            .remaining()
+                            .retryWhen(retries.whileItMayPass()));
+            return to.pin().within(steps, end -> Mono.just(new RaftException.Rejected(end.message(), null)));
+        });
     }
 
     @Override

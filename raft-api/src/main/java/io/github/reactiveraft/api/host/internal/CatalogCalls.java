@@ -7,6 +7,7 @@ import io.github.reactiveraft.api.ReadToken;
 import io.github.reactiveraft.api.host.Placement;
 import io.github.reactiveraft.api.session.Fields;
 import io.github.reactiveraft.api.session.MemberReport;
+import io.github.reactiveraft.api.session.UnfinishedChange;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -52,7 +53,7 @@ final class CatalogCalls {
     }
 
     Flux<Placement> progress(Predicate<Placement> isDone) {
-        return polls("").distinctUntilChanged().takeUntil(isDone);
+        return polls("").distinctUntilChanged().takeUntil(isDone).onErrorMap(UnfinishedChange::mark);
     }
 
     /** Completes when nothing is left. If that number stays the same for too long, fails with the problems. */
@@ -69,6 +70,7 @@ final class CatalogCalls {
                 .distinctUntilChanged()
                 .takeUntil(count -> count == 0)
                 .timeout(PROGRESS_TIMEOUT, stalled, timers)
+                .onErrorMap(UnfinishedChange::mark)
                 .then();
     }
 

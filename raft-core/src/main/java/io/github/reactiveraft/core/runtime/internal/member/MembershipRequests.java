@@ -32,6 +32,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.util.retry.Retry;
@@ -88,7 +89,8 @@ public final class MembershipRequests {
                 .map(target -> new MembershipReport(target, now.percents()).members()));
     }
 
-    public Flux<MemberStep> change(Members wanted) {
+    /** @param onceAsked maps the failures from the moment at which the leader may have the request */
+    public Flux<MemberStep> change(Members wanted, UnaryOperator<Throwable> onceAsked) {
         if (group.host().isShared()) {
             return Flux.error(this::placedByHosts);
         }
@@ -101,6 +103,7 @@ public final class MembershipRequests {
                     MembershipRequests::report);
         });
         return report().flatMapMany(before -> begun.concatWith(later())
+                .onErrorMap(onceAsked)
                 .startWith(before)
                 .buffer(2, 1)
                 .takeUntil(pair -> pair.size() == 2 && pair.get(1).isDone())

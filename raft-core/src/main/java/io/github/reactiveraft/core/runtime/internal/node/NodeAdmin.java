@@ -11,6 +11,7 @@ import io.github.reactiveraft.api.PlannedStep;
 import io.github.reactiveraft.api.RaftAdmin;
 import io.github.reactiveraft.api.RaftStatus;
 import io.github.reactiveraft.api.model.Bytes;
+import io.github.reactiveraft.api.session.UnfinishedChange;
 import io.github.reactiveraft.api.session.UserCodeGuard;
 import io.github.reactiveraft.core.runtime.internal.admin.OperatorRequests;
 import io.github.reactiveraft.core.runtime.internal.admin.OperatorRequests.Caller;
@@ -72,7 +73,7 @@ final class NodeAdmin implements RaftAdmin {
 
     @Override
     public Flux<MemberStep> changeMembers(Members wanted) {
-        return UserCodeGuard.around(memberships.change(wanted));
+        return UserCodeGuard.around(memberships.change(wanted, UnfinishedChange::mark));
     }
 
     @Override

@@ -249,7 +249,8 @@ public final class NodeClientGateway<C, Q, R> implements ClientGateway, MemberRe
 
     @Override
     public Flux<MemberStep> members(Members wanted) {
-        return UserCodeGuard.around(memberships.change(wanted));
+        // The client goes on with another member, and marks the failure itself if it gives up.
+        return UserCodeGuard.around(memberships.change(wanted, failure -> failure));
     }
 
     @Override
