@@ -42,6 +42,7 @@ public final class ClientReads<Q, R> {
     // Fields, so that a read does not create them anew.
     private final Function<Q, R> state;
     private final Supplier<Codec<Q>> queryCodec;
+    private final boolean isService;
     private final Supplier<Codec<R>> resultCodec;
     private final UnaryOperator<R> unshared;
 
@@ -73,6 +74,7 @@ public final class ClientReads<Q, R> {
         this.loop = loop;
         this.rounds = QueryRounds.of(group, machine, statuses);
         this.state = rounds == null ? machine::query : rounds::query;
+        this.isService = machine.leaderExecution().isPresent();
         this.queryCodec = NamedCodec.queries(machine);
         this.resultCodec = NamedCodec.results(machine);
         this.unshared = answer -> PayloadCodec.unshared(resultCodec, answer);
@@ -243,7 +245,10 @@ public final class ClientReads<Q, R> {
 
     /** Answers another member's query from this node's state. Admitted at once, so subscribe once. */
     Mono<Bytes> answer(Bytes payload) {
-        requireRoom(payload.length());
+        // Only a service has this limit for the reads of its own process, which a member that lags passes on.
+        if (isService) {
+            requireRoom(payload.length());
+        }
         Q query = payloads.decode(queryCodec, payload);
         admit();
         return Mono.<R>create(sink -> requests.ask(new PendingRead.Query<>(state, query, null, null, sink, release)))

@@ -1,12 +1,14 @@
 package io.github.reactiveraft.core.runtime.internal.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.RaftException.Overloaded;
 import io.github.reactiveraft.api.ReadMode;
 import io.github.reactiveraft.api.ReadToken;
 import io.github.reactiveraft.api.SessionPolicy;
+import io.github.reactiveraft.api.internal.FailureReason;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.RaftRequest.Forward;
 import io.github.reactiveraft.api.model.RaftRequest.Forward.Kind;
@@ -14,6 +16,7 @@ import io.github.reactiveraft.api.model.RaftResponse.Forwarded;
 import io.github.reactiveraft.api.model.RaftResponse.Forwarded.Outcome;
 import io.github.reactiveraft.api.model.Ticket;
 import io.github.reactiveraft.core.runtime.Words;
+import io.github.reactiveraft.core.runtime.internal.group.ProcessHeap;
 import org.junit.jupiter.api.Test;
 import reactor.core.publisher.Mono;
 
@@ -144,6 +147,16 @@ class AdmissionTest extends FrontendFixture {
         lab.hear(4);
 
         assertThat(heard).hasSize(9).contains(1L, 2L, ForwardedAnswers.done(1)).endsWith(7L, 8L, 9L);
+    }
+
+    @Test
+    void forwardedQueryOfAPlainStateMachineReachesItsCodecWhateverTheHeap() {
+        ClientFrontend<Long, Long, Long> frontend = leading();
+        heap.resize(ProcessHeap.simulated().budgetBytes());
+        Bytes query = Bytes.of(new byte[5 << 20]);
+        assertThat(heap.isTooLarge(query.length())).isTrue();
+
+        assertThatThrownBy(() -> frontend.reads().answer(query)).matches(FailureReason.UNDECODABLE::isReasonOf);
     }
 
     private static Bytes bytes(long value) {

@@ -25,6 +25,7 @@ class FrontendFixture {
     final LabLoop lab = new LabLoop();
     final Bench bench = new Bench();
     final StatusPublisher publisher = new StatusPublisher(lab.view(), new NOPLoggerFactory(), "n1");
+    final HeapAccount heap = new HeapAccount(ProcessHeap.simulated());
     final List<Object> heard = new ArrayList<>();
     boolean isForwarding = true;
     SessionPolicy sessions = SessionPolicy.unsafeNone().withRequestTimeout(Duration.ZERO);
@@ -70,7 +71,7 @@ class FrontendFixture {
                 Schedulers.immediate(),
                 given.failing(),
                 new OneWayPeers(),
-                new HeapAccount(ProcessHeap.simulated()),
+                heap,
                 bench.speed,
                 bench.probations);
         ClientFrontend<Long, Long, Long> frontend = new ClientFrontend<>(
