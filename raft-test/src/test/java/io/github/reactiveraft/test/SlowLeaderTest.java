@@ -232,6 +232,25 @@ class SlowLeaderTest {
     }
 
     @Seeds(2)
+    void preferredLeaderWithSlowLinksStaysIfDisksHangOnce(RaftClusters clusters) {
+        RaftCluster<Long, String, Long> cluster = loaded(clusters);
+        var preferred = cluster.leader();
+        var followers = cluster.followers();
+        prefer(cluster, preferred);
+        delayLinks(cluster, preferred, Duration.ofMillis(80));
+        cluster.advance(DETECTION);
+
+        for (var hanging : List.of(followers, List.of(preferred))) {
+            hanging.forEach(cluster::stallDisk);
+            cluster.advance(Duration.ofMillis(2_500));
+            hanging.forEach(cluster::resumeDisk);
+            cluster.advance(DETECTION);
+
+            assertThat(cluster.leader()).isSameAs(preferred);
+        }
+    }
+
+    @Seeds(2)
     void farLeaderHandsOverWithoutAProblemButStaysIfAnOperatorChoosesIt(RaftClusters clusters) {
         RaftCluster<Long, String, Long> cluster = clusters.simulated(Sum::new);
         var far = cluster.node(1);

@@ -36,6 +36,9 @@ final class LeaderReplacement {
 
     private static final Logger LOG = LoggerFactory.getLogger(RoleFlows.class);
 
+    /** A leader whose slow link is tolerated gives way only for another reason that lasts so long. */
+    private static final Duration EXCUSE = Duration.ofSeconds(4);
+
     private final LeaderContext leadership;
     private final GroupContext group;
     private final PeerClients peers;
@@ -45,6 +48,10 @@ final class LeaderReplacement {
     // An entry that is not committed yet, and since when that is known.
     private long awaitedIndex;
     private long awaitedSince;
+    /** How long the entry that was awaited before has taken. */
+    private long formerWait;
+
+    private long excusedUntil;
 
     LeaderReplacement(LeaderContext leadership, PeerClients peers, ConnectionCheck connections, Candidacy candidacy) {
         this.leadership = leadership;
@@ -52,11 +59,13 @@ final class LeaderReplacement {
         this.peers = peers;
         this.connections = connections;
         this.candidacy = candidacy;
+        this.excusedUntil = group.time().nanos();
     }
 
     Flux<Event> events() {
         return Mono.delay(group.timing().electionTimeoutMin(), group.loop())
                 .doOnNext(due -> noteCommits())
+                .doOnNext(due -> noteExcuse())
                 .filter(due -> cannotServe() || slowness().isPresent())
                 .flatMap(due -> successor())
                 .filter(successor -> cannotServe() || slowness().isPresent())
@@ -73,6 +82,7 @@ final class LeaderReplacement {
                 .filter(own -> own.isConfirmed()
                         && own.isOngoing()
                         && !own.evidence().isFromLoad()
+                        && group.time().nanos() - excusedUntil >= 0
                         && !isIntended(own, members))
                 .filter(own -> new Quorum(members).isReached(voter -> isMuchFaster(voter, own)));
     }
@@ -86,8 +96,18 @@ final class LeaderReplacement {
                         && (candidacy.wasAsked() || group.host().isShared()));
     }
 
+    /** Its slowness is confirmed already, so a single late write on any member would otherwise depose it. */
+    private void noteExcuse() {
+        group.probations()
+                .slownessAsLeader(group.self())
+                .filter(own ->
+                        own.isConfirmed() && isIntended(own, leadership.view().membership()))
+                .ifPresent(own -> excusedUntil = group.time().nanos() + EXCUSE.toNanos());
+    }
+
     private void noteCommits() {
         if (leadership.view().commitIndex() >= awaitedIndex) {
+            formerWait = awaitedIndex == 0 ? 0 : group.time().nanos() - awaitedSince;
             awaitedIndex = leadership.view().log().lastIndex();
             awaitedSince = group.time().nanos();
         }
@@ -97,7 +117,7 @@ final class LeaderReplacement {
     private boolean hasBacklog(Slowness own) {
         Duration enough =
                 own.own().multipliedBy(Slowness.RATIO).plus(group.timing().electionTimeoutMax());
-        return own.isFault() && group.time().nanos() - awaitedSince > enough.toNanos();
+        return own.isFault() && Math.max(formerWait, group.time().nanos() - awaitedSince) > enough.toNanos();
     }
 
     private boolean isMuchFaster(NodeId voter, Slowness own) {

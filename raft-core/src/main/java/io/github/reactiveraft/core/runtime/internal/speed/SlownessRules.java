@@ -135,9 +135,7 @@ final class SlownessRules {
         boolean isExcused = round.catchingUp().contains(member) && (known == null || !known.isConfirmed());
         for (Kind measured : isExcused ? List.of(Kind.PAUSES) : MEASURED) {
             long own = measured == Kind.LINK ? round.capped(member, figures.roundTrip()) : figures.of(measured);
-            long floor = measured == Kind.LINK && member.equals(round.leader())
-                    ? leadersFloor(round.figures().values().stream())
-                    : floor(measured);
+            long floor = measured == Kind.LINK ? linkFloor(member, round) : floor(measured);
             long others = own > floor ? ofOthers(member, measured, round) : -1;
             if (others >= 0 && (measured == Kind.DISK ? hasSlowDisk(member, figures, others) : own / RATIO > others)) {
                 // A restart makes a member forget how fast its link once was.
@@ -149,6 +147,13 @@ final class SlownessRules {
             }
         }
         return null;
+    }
+
+    /** If the others pause too, a round trip may include a pause at each end, which says nothing of the link. */
+    private long linkFloor(NodeId member, Round round) {
+        long floor = member.equals(round.leader()) ? leadersFloor(round.figures().values().stream()) : floor(Kind.LINK);
+        long pauses = ofOthers(member, Kind.PAUSES, round);
+        return pauses > PAUSES_FLOOR ? floor + 2 * pauses : floor;
     }
 
     /** A slow leader that sends one batch at a time makes the others' writes larger, but not their disks busier. */
