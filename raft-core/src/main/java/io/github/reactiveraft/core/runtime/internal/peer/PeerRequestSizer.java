@@ -3,6 +3,7 @@ package io.github.reactiveraft.core.runtime.internal.peer;
 import io.github.reactiveraft.api.RaftTiming;
 import io.github.reactiveraft.api.spi.NodeTime;
 import java.time.Duration;
+import java.util.LongSummaryStatistics;
 
 /**
  * How many bytes of data a request to one peer, or its answer, may have: as many as the connection carries in a moment,
@@ -14,7 +15,7 @@ public final class PeerRequestSizer {
 
     private static final int MIN_BYTES = 1024;
     private static final int MIN_COUNT = 2;
-    /** After so many equal delays, more requests are tried, because fewer have not helped. */
+    /** After so many delays with the fewest requests, more requests are tried, because fewer have not helped. */
     private static final int STEADY_COUNT = 4;
 
     private static final int FIRST_BYTES = 4 * 1024;
@@ -31,10 +32,10 @@ public final class PeerRequestSizer {
     private int bytes;
     /** Below the window only if even a window of small requests was held up. */
     private int count;
-    /** How many delays in a row were within an eighth of the first of them. */
-    private int steadyCount;
-
-    private long steadyDelay;
+    /** The delays in a row that the fewest and smallest requests have met, which vary with the network. */
+    private LongSummaryStatistics withFewest = new LongSummaryStatistics();
+    /** How many probes beside the present number of requests have taken no longer than those. */
+    private int unchangedCount;
     /** Requests from before the size changed tell nothing of the present one. */
     private long changedAt;
     /** How long an answer takes if nothing else is under way. */
@@ -52,6 +53,8 @@ public final class PeerRequestSizer {
 
     /** How many requests of the present size were answered in time: a whole window must be. */
     private int inTimeCount;
+    /** The smallest of those. It exceeds the size if each entry does. */
+    private int leastInTime;
 
     private boolean needsProbe;
 
@@ -108,17 +111,21 @@ public final class PeerRequestSizer {
                 count = Math.min(window, count + Math.max(1, count / 2));
                 change(bytes);
             }
-        } else if (byteCount > bytes / 2 && sentAt - changedAt >= 0 && ++inTimeCount >= window) {
-            change(Math.min(maxBytes, grown(bytesInFlight, sentAt)));
+        } else if (byteCount > bytes / 2 && sentAt - changedAt >= 0) {
+            leastInTime = inTimeCount == 0 ? byteCount : Math.min(leastInTime, byteCount);
+            if (++inTimeCount >= window) {
+                change(Math.min(maxBytes, grown(bytesInFlight, sentAt)));
+            }
         }
     }
 
     /** A single request must not take so long that the peer hears nothing. A late answer here is the disk's fault. */
     private int grown(long bytesInFlight, long sentAt) {
         long onLink = time.nanos() - sentAt - unloadedNanos();
+        int doubled = 2 * Math.max(bytes, leastInTime);
         return onLink > maxDelay
-                ? 2 * bytes
-                : (int) Math.max(bytes, Math.min(2L * bytes, bytesInFlight * maxDelay / Math.max(1, onLink)));
+                ? doubled
+                : (int) Math.max(bytes, Math.min(doubled, bytesInFlight * maxDelay / Math.max(1, onLink)));
     }
 
     /** Whether a request without data should show how long that takes. */
@@ -143,7 +150,7 @@ public final class PeerRequestSizer {
             probeDelayed(sentAt);
         } else {
             clearedAt = sentAt;
-            steadyCount = 0;
+            withFewest = new LongSummaryStatistics();
         }
         fastest = Math.min(fastest, time.nanos() - sentAt);
     }
@@ -170,26 +177,46 @@ public final class PeerRequestSizer {
             return;
         }
         long taken = time.nanos() - sentAt;
-        if (bytes > FIRST_BYTES || Math.abs(taken - steadyDelay) > steadyDelay / 8) {
-            steadyDelay = taken;
-            steadyCount = 0;
-        }
-        if (++steadyCount <= STEADY_COUNT) {
+        boolean isMeasured = withFewest.getCount() >= STEADY_COUNT;
+        if (!isMeasured && bytes <= FIRST_BYTES && count <= MIN_COUNT) {
+            withFewest.accept(taken);
             delayed(sentAt);
-        } else if (count < window) {
+        } else if (!isMeasured || bytes > FIRST_BYTES || isLongerThanWithFewest(taken)) {
+            withFewest = new LongSummaryStatistics();
+            delayed(sentAt);
+        } else if (++unchangedCount >= count / MIN_COUNT) {
+            // A queue needs time to form, so more requests are given more probes.
+            allowMore(taken);
+        }
+    }
+
+    /** The longest of those delays may still have included the queue from before, so the shortest is a limit too. */
+    private boolean isLongerThanWithFewest(long taken) {
+        return taken > Math.min(withFewest.getMax() + withFewest.getMax() / 8, withFewest.getMin() + maxDelay);
+    }
+
+    private void allowMore(long taken) {
+        if (count < window) {
             count = Math.min(window, 2 * count);
             change(bytes);
         } else {
             // A long way differs from a narrow link only in that more requests take no longer.
-            latency = taken;
-            steadyCount = 0;
+            latency = Math.min(taken, (long) withFewest.getAverage());
+            withFewest = new LongSummaryStatistics();
         }
     }
 
     /** This leaves the count as it is, because a peer that is down says nothing of the connection. */
     public void unanswered(long sentAt) {
-        if (sentAt - changedAt >= 0) {
+        if (sentAt - changedAt < 0) {
+            return;
+        }
+        if (bytes > FIRST_BYTES) {
             change(Math.min(FIRST_BYTES, bytes / 2));
+        } else {
+            // Behind a long queue, heartbeats time out before the probe is answered, which must still count.
+            bytes = Math.max(Math.min(maxBytes, MIN_BYTES), bytes / 2);
+            inTimeCount = 0;
         }
     }
 
@@ -217,6 +244,7 @@ public final class PeerRequestSizer {
     private void change(int next) {
         needsProbe = false;
         inTimeCount = 0;
+        unchangedCount = 0;
         bytes = Math.max(Math.min(maxBytes, MIN_BYTES), next);
         changedAt = time.nanos();
     }

@@ -71,8 +71,9 @@ class PeerRequestSizerTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"600, 0, 0, false", "600, 0, 2000, false", "300, 100, 0, true"})
-    void wholeWindowReturnsIfMoreRequestsTakeNoLonger(int way, int perRequest, int firstStall, boolean isNarrow) {
+    @CsvSource({"600, 0, 0, 0, false", "600, 0, 0, 2000, false", "550, 100, 0, 0, false", "300, 0, 100, 0, true"})
+    void wholeWindowReturnsIfMoreRequestsTakeNoLonger(
+            int way, int jitter, int perRequest, int firstStall, boolean isNarrow) {
         PeerRequestSizer ofEight =
                 new PeerRequestSizer(most, 8, bench.group().settings().timing(), bench.time);
 
@@ -81,13 +82,27 @@ class PeerRequestSizerTest {
                     .filter(count -> !ofEight.isFullWith(count))
                     .count();
             long sentAt = bench.time.nanos();
-            bench.passMillis(way + perRequest * inFlight + (probe == 0 ? firstStall : 0));
+            bench.passMillis(way + (long) jitter * (probe % 3) + perRequest * inFlight + (probe == 0 ? firstStall : 0));
             ofEight.answeredWithoutData(sentAt);
 
             if (probe >= 8) {
                 assertThat(ofEight.isFullWith(7)).as("after probe %d", probe).isEqualTo(isNarrow);
             }
         }
+    }
+
+    @Test
+    void lateProbeCountsAlsoIfAHeartbeatHasTimedOutBeforeIt() {
+        PeerRequestSizer ofFour =
+                new PeerRequestSizer(most, 4, bench.group().settings().timing(), bench.time);
+        long sentAt = bench.time.nanos();
+        bench.passMillis(1_000);
+        ofFour.unanswered(sentAt);
+        bench.passMillis(500);
+
+        ofFour.answeredWithoutData(sentAt);
+
+        assertThat(ofFour.isFullWith(2)).isTrue();
     }
 
     @Test
@@ -98,6 +113,13 @@ class PeerRequestSizerTest {
         ofFour.unanswered(bench.time.nanos());
 
         assertThat(ofFour.isFullWith(3)).isFalse();
+    }
+
+    @Test
+    void growsFromTheSizeOfEntriesThatExceedIt() {
+        answer(20 * KIB, 1);
+
+        assertThat(size.bytes()).isEqualTo(40 * KIB);
     }
 
     @Test
