@@ -107,6 +107,7 @@
         <test.timeout>3 m</test.timeout>
         <!-- The number of JVMs that run a module's tests. With several, Maven's own JVM finds the tests, so .mvn/jvm.config keeps BlockHound out of it. -->
         <test.forks>1</test.forks>
+        <test.heap>768m</test.heap>
         <!-- BlockHound changes loaded JDK classes. A leaked Netty buffer is reported with its last uses. -->
         <test.jvm.arguments>-XX:+AllowRedefinitionToAddDeleteMethods -Dio.netty.leakDetection.level=paranoid -Dio.netty.leakDetection.targetRecords=${test.leak.uses} -XX:TieredStopAtLevel=${test.jit.level} ${test.jvm.pages} ${test.jvm.denied} ${test.jvm.options}</test.jvm.arguments>
         <!-- How many of those uses. Noting them is slow, so only the transport does. -->
@@ -571,7 +572,7 @@
                 <artifactId>maven-surefire-plugin</artifactId>
                 <version>3.6.1</version>
                 <configuration>
-                    <argLine>-Xms768m -Xmx768m -XX:+UseSerialGC ${test.jvm.arguments}</argLine>
+                    <argLine>-Xms768m -Xmx${test.heap} -XX:+UseSerialGC ${test.jvm.arguments}</argLine>
                     <forkCount>${test.forks}</forkCount>
                     <groups>${unit.groups}</groups>
                     <excludedGroups>${unit.excluded.groups}</excludedGroups>

@@ -126,11 +126,14 @@ record CrashScript(String name, ChaosPlan plan, List<Act> acts) {
      */
     private static List<Act> selfRemoval() {
         List<Act> acts = new ArrayList<>();
-        acts.add(new Act(1_300, (cluster, partitions, machines) -> cluster.node(leaderNumber(cluster))
-                .ifPresent(leader -> leader.admin()
-                        .changeMembers(Members.of(cluster.id(follower(cluster)).value()))
-                        .onErrorComplete(RaftException.class)
-                        .subscribe(step -> {}, cluster.simulation()::fail))));
+        acts.add(new Act(
+                1_300,
+                (cluster, partitions, machines) -> cluster.node(leaderNumber(cluster))
+                        .ifPresent(leader -> leader.admin()
+                                .changeMembers(
+                                        Members.of(cluster.id(follower(cluster)).value()))
+                                .onErrorComplete(RaftException.class)
+                                .subscribe(step -> {}, cluster.simulation()::fail))));
         for (long millis = 1_300; millis < 1_800; millis += 10) {
             acts.add(new Act(millis, (cluster, partitions, machines) -> {
                 if (cluster.checks().membership().isJoint()) {
