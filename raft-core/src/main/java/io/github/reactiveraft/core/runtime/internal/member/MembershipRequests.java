@@ -89,7 +89,11 @@ public final class MembershipRequests {
                 .map(target -> new MembershipReport(target, now.percents()).members()));
     }
 
-    /** @param onceAsked maps the failures from the moment at which the leader may have the request */
+    /**
+     * Asks the leader for a change, and emits its steps.
+     *
+     * @param onceAsked maps the failures from the moment at which the leader may have the request
+     */
     public Flux<MemberStep> change(Members wanted, UnaryOperator<Throwable> onceAsked) {
         if (group.host().isShared()) {
             return Flux.error(this::placedByHosts);
