@@ -1,7 +1,6 @@
 package io.github.reactiveraft.api;
 
-import io.github.reactiveraft.api.internal.FailureDetail;
-import io.github.reactiveraft.api.internal.FailureReason;
+import java.util.Arrays;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -20,10 +19,11 @@ public abstract sealed class RaftException extends RuntimeException {
 
     /**
      * Whether it is certain that the command was not executed and never will be. For a change of the members, the hosts
-     * or the groups, it is false whatever the type if the change may go on without its caller.
+     * or the groups, it is false whatever the type if the change may go on without its caller. Such a failure has a
+     * suppressed {@link OutcomeUnknown}.
      */
     public boolean isDefinitelyNotDone() {
-        return FailureDetail.find(this, FailureReason.class).orElse(null) != FailureReason.UNFINISHED_CHANGE;
+        return Arrays.stream(getSuppressed()).noneMatch(OutcomeUnknown.class::isInstance);
     }
 
     /** This node is not the leader: retry on another one. */

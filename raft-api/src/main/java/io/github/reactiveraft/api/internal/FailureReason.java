@@ -51,9 +51,7 @@ public enum FailureReason {
     /** The peer takes no entries, because its disk has stalled. */
     DISK_STALLED,
     /** A host has no memory for the state of a group from a backup, so the group was deleted again. */
-    IMPORT_REFUSED,
-    /** An operator's call has failed, but its change may go on. */
-    UNFINISHED_CHANGE;
+    IMPORT_REFUSED;
 
     /** Causes may form a cycle. */
     private static final int MAX_CAUSE_COUNT = 16;

@@ -9,12 +9,14 @@ import io.github.reactiveraft.api.internal.FailureReason;
  */
 public final class UnfinishedChange {
 
+    private static final String MAY_GO_ON = "The change may still take effect, or may have done so";
+
     private UnfinishedChange() {}
 
     /** Returns a copy, because several callers may share a failure. A refusal stays as it is. */
     public static Throwable mark(Throwable failure) {
         RaftException copy;
-        String message = failure.getMessage() + ". The change may still take effect, or may have done so";
+        String message = failure.getMessage() + ". " + MAY_GO_ON;
         if (FailureReason.of(failure) != FailureReason.UNSPECIFIED) {
             return failure;
         } else if (failure instanceof RaftException.Unavailable || failure instanceof RaftException.NotLeader) {
@@ -28,6 +30,7 @@ public final class UnfinishedChange {
         } else {
             return failure;
         }
-        return FailureReason.UNFINISHED_CHANGE.attachTo(copy);
+        copy.addSuppressed(new RaftException.OutcomeUnknown(MAY_GO_ON, null));
+        return copy;
     }
 }
