@@ -882,6 +882,8 @@
                 <test.groups>sweep</test.groups>
                 <test.timeout>12 h</test.timeout>
                 <test.jit.level>4</test.jit.level>
+                <!-- Simulated disks are on the heap, and the load sweeps fill them with large commands. -->
+                <test.heap>2g</test.heap>
             </properties>
         </profile>
         <!-- Other systems for comparisons: mvnw -Privals package. -->

@@ -131,14 +131,4 @@
             </plugin>
         </plugins>
     </build>
-
-    <profiles>
-        <!-- Simulated disks are on the heap, and the load sweep fills those of five hosts with large commands. -->
-        <profile>
-            <id>sweep</id>
-            <properties>
-                <test.heap>2g</test.heap>
-            </properties>
-        </profile>
-    </profiles>
 </project>
