@@ -31,7 +31,10 @@ final class LeadershipTransfer {
 
     /** A peer has answered that its disk has the whole log. */
     void onComplete(NodeId peer) {
-        waitedAnswerCount += peer.equals(successor) ? 1 : 0;
+        // Counting on would change nothing, and give the exhaustive search states without end.
+        if (peer.equals(successor) && !isAsked && waitedAnswerCount <= MAX_WAITED_ANSWERS) {
+            waitedAnswerCount++;
+        }
     }
 
     /**
