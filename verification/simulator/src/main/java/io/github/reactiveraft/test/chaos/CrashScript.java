@@ -43,7 +43,7 @@ record CrashScript(String name, ChaosPlan plan, List<Act> acts) {
 
     /** Does something to a cluster. */
     interface Deed {
-        void run(SimCluster<?, ?, ?> cluster, Partitions partitions, Machines machines);
+        void run(SimCluster<RegisterWrite, Integer, RegisterAnswer> cluster, Partitions partitions, Machines machines);
     }
 
     static List<CrashScript> all() {
@@ -89,6 +89,7 @@ record CrashScript(String name, ChaosPlan plan, List<Act> acts) {
                 new CrashScript("limits that are always reached", plan(9, 3, 1_100, TIGHT, 3, 40), List.of()),
                 new CrashScript("five members", plan(10, 5, 1_200, 1, 120), List.of()),
                 new CrashScript("the leader of two removes itself", plan(12, 2, 3_400, 1, 400), selfRemoval()),
+                new CrashScript("a former leader with the longest log", plan(13, 3, 4_400, 1, 8_000), longestLog()),
                 // These seeds have a state machine with files, see MachineKind.
                 new CrashScript(FILES_TAKEN, plan(26, 1, 1_600, 2, 40), List.of()),
                 new CrashScript(
@@ -142,6 +143,27 @@ record CrashScript(String name, ChaosPlan plan, List<Act> acts) {
             }));
         }
         return acts;
+    }
+
+    /**
+     * A leader is cut off, and appends the sessions of new clients, who give up before they have sent a command. It
+     * returns when its successor has committed fewer entries and has died, and must not be elected (§5.4.1).
+     */
+    private static List<Act> longestLog() {
+        return List.of(
+                new Act(1_300, (cluster, partitions, machines) -> {
+                    partitions.isolate(leader(cluster));
+                    for (int client = 100; client < 104; client++) {
+                        cluster.client("c" + client, Duration.ofMillis(200), leaderNumber(cluster))
+                                .submit(RegisterWrite.of(client, 1, 0, RegisterWrite.ANY))
+                                .onErrorComplete(RaftException.class)
+                                .subscribe(answer -> {}, cluster.simulation()::fail);
+                    }
+                }),
+                new Act(2_700, (cluster, partitions, machines) -> {
+                    cluster.powerCut(leaderNumber(cluster));
+                    partitions.heal();
+                }));
     }
 
     /** The lives that the members are in: a member that starts again is another node. */

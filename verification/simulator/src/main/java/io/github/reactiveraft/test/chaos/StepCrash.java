@@ -20,7 +20,7 @@ final class StepCrash implements Adversary, NetworkObserver {
     private static final long DOWN_MILLIS = 150;
 
     private final CrashScript script;
-    private final SimCluster<?, ?, ?> cluster;
+    private final SimCluster<RegisterWrite, Integer, RegisterAnswer> cluster;
     private final Machines machines;
     private final Partitions partitions;
     private final Scheduler world;
@@ -33,7 +33,11 @@ final class StepCrash implements Adversary, NetworkObserver {
      *
      * @param crashAt the number of the step, from 1; 0 for none
      */
-    StepCrash(CrashScript script, SimCluster<?, ?, ?> cluster, Machines machines, long crashAt) {
+    StepCrash(
+            CrashScript script,
+            SimCluster<RegisterWrite, Integer, RegisterAnswer> cluster,
+            Machines machines,
+            long crashAt) {
         this.script = script;
         this.cluster = cluster;
         this.machines = machines;
