@@ -28,7 +28,8 @@ final class ChaosSearch {
     /** What came of a candidate. */
     private record Ended(int number, Optional<String> violation) {}
 
-    private ChaosSearch(List<Candidate> seeds, List<Candidate> points) {
+    private ChaosSearch(List<CrashPoints.Point> first, List<Candidate> seeds, List<Candidate> points) {
+        first.forEach(point -> candidates.add(new Candidate(point.toString(), point::run)));
         int taken = 0;
         for (int number = 1; number <= seeds.size(); number++) {
             candidates.add(seeds.get(number - 1));
@@ -40,7 +41,8 @@ final class ChaosSearch {
 
     /**
      * Tries the seeds up to the first argument, and one of so many crash points as the second says: ends with 0 if no
-     * run violates anything, else with 1 after saying after how many runs, in which one, and what.
+     * run violates anything, else with 1 after saying after how many runs, in which one, and what. If the third
+     * argument names a script, all its crash points come first.
      */
     public static void main(String[] arguments) {
         // Nodes that are killed by the thousand have a lot to say.
@@ -48,7 +50,8 @@ final class ChaosSearch {
         int seedCount = Integer.parseInt(arguments[0]);
         int pointEvery = Integer.parseInt(arguments[1]);
         try {
-            new ChaosSearch(seeds(seedCount), points(pointEvery)).run();
+            List<CrashPoints.Point> named = arguments[2].isEmpty() ? List.of() : CrashPoints.of(arguments[2]);
+            new ChaosSearch(named, seeds(seedCount), points(pointEvery)).run();
         } catch (AssertionError failure) {
             // To count its steps a script is played without any crash, before anything else.
             found(0, "script", String.valueOf(failure.getMessage()));

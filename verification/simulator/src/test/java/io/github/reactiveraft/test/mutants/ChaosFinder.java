@@ -25,6 +25,6 @@ record ChaosFinder(int seedCount, int pointEvery, Duration timeout) implements F
     public List<String> command(Mutant mutant) {
         return seedCount == 0 || !mutant.isForSimulator()
                 ? List.of()
-                : List.of(MAIN_CLASS, Integer.toString(seedCount), Integer.toString(pointEvery));
+                : List.of(MAIN_CLASS, Integer.toString(seedCount), Integer.toString(pointEvery), mutant.script());
     }
 }

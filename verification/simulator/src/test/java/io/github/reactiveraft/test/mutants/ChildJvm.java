@@ -20,9 +20,13 @@ final class ChildJvm {
     /** It is over before a better compiler would have paid. */
     private static final List<String> SHORT_LIVED = List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC");
 
-    /** A finder that crashes, or a mutant that does not link, says nothing about the rule that the mutant breaks. */
+    /**
+     * A finder that crashes, or a mutant that does not link, says nothing about the rule that the mutant breaks. Some
+     * tests throw such an error on purpose.
+     */
     private static final Pattern CRASH = Pattern.compile("^Exception in thread \"main\""
-            + "|java\\.lang\\.(NoSuchMethod|NoSuchField|NoClassDefFound|AbstractMethod|IllegalAccess|Verify)Error");
+            + "|java\\.lang\\.(NoSuchMethod|NoSuchField|NoClassDefFound|AbstractMethod|IllegalAccess|Verify)Error"
+            + "(?!: As planned)");
 
     private ChildJvm() {}
 

@@ -33,6 +33,7 @@ record Mutant(String name, SortedMap<String, String> labels, List<SourceChange> 
     private static final String KILLED_BY = "Killed-by";
     private static final String FOUND_BY = "Found by";
     private static final Pattern SIMULATOR = Pattern.compile("(?<!not )\\bthe (simulator|seeds)\\b");
+    private static final Pattern SCRIPT = Pattern.compile("in its script '([^']+)'");
     private static final Pattern LAB = Pattern.compile("(?<!not )\\bthe labs?\\b");
 
     Mutant {
@@ -119,6 +120,15 @@ record Mutant(String name, SortedMap<String, String> labels, List<SourceChange> 
     /** Whether the simulator must find it: the patch says so, or names neither a lab nor a test. */
     boolean isForSimulator() {
         return claims(SIMULATOR) || (!isForLab() && killedBy().isEmpty());
+    }
+
+    /** The simulator's script that the patch names; empty if it names none. */
+    String script() {
+        return SCRIPT.matcher(labels.getOrDefault("Found by", ""))
+                .results()
+                .map(found -> found.group(1))
+                .findFirst()
+                .orElse("");
     }
 
     /** Whether the patch says that a lab finds it. */
