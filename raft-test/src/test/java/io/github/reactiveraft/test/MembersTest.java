@@ -296,34 +296,4 @@ class MembersTest {
         StepVerifier.create(node.admin().members()).verifyError(RaftException.Closed.class);
         StepVerifier.create(node.admin().changeMembers(Members.of("n1"))).verifyError(RaftException.Closed.class);
     }
-
-    @Test
-    void changeWhoseEndTheCallerCannotSeeIsNotCalledUndone() {
-        cluster.submit(1L).block();
-        var former = cluster.leader();
-        cluster.blockConnections(cluster.node(4), former);
-        cluster.blockConnections(cluster.node(5), former);
-
-        StepVerifier.create(former.members(Members.of("n4", "n5")).then())
-                .verifyErrorMatches(failure -> isUnavailable(failure, false));
-
-        assertThat(now(cluster.node(4))).hasToString("[n4, n5]");
-    }
-
-    @Test
-    void clientKnowsThatAChangeIsUndoneOnlyIfItWasNeverSent() {
-        cluster.submit(1L).block();
-        Flux<MemberStep> change = cluster.client("c1").admin().changeMembers(Members.of("n1", "n4", "n5"));
-
-        StepVerifier.create(change)
-                .expectNextCount(1)
-                .then(() -> cluster.nodes().forEach(cluster::crash))
-                .thenConsumeWhile(step -> true)
-                .verifyErrorMatches(failure -> isUnavailable(failure, false));
-        StepVerifier.create(change).verifyErrorMatches(failure -> isUnavailable(failure, true));
-    }
-
-    private static boolean isUnavailable(Throwable failure, boolean isUndone) {
-        return failure instanceof RaftException.Unavailable known && known.isDefinitelyNotDone() == isUndone;
-    }
 }

@@ -43,21 +43,22 @@ final class TrackedMembershipChange {
 
     /** The steps from now on; may be subscribed to again after a failure. */
     Flux<MemberStep> remaining() {
-        return Flux.defer(() -> cluster.members(request()))
-                .filter(this::isNews)
-                .concatWith(Flux.defer(() -> Flux.fromIterable(missed())));
+        return Flux.defer(this::ask).filter(this::isNews).concatWith(Flux.defer(() -> Flux.fromIterable(missed())));
     }
 
     /**
      * A repeated request must not undo another change that has replaced this one. So it names the version that this one
      * began with: a cluster on the way to the wanted members takes it with any version.
      */
-    private Members request() {
-        boolean isBound = isAskedAgain && wanted.version() == 0;
-        isAskedAgain = true;
-        return isBound
-                ? new Members(wanted.voters(), wanted.learners(), wanted.preferred(), wanted.addresses(), firstVersion)
-                : wanted;
+    private Flux<MemberStep> ask() {
+        if (!isAskedAgain) {
+            isAskedAgain = true;
+            return cluster.members(wanted);
+        }
+        long version = wanted.version() == 0 ? firstVersion : wanted.version();
+        Members bound =
+                new Members(wanted.voters(), wanted.learners(), wanted.preferred(), wanted.addresses(), version);
+        return cluster.members(bound).onErrorMap(UnfinishedChange::markRefusal);
     }
 
     private boolean isNews(MemberStep step) {

@@ -52,12 +52,22 @@ final class CatalogCalls {
         return client.flatMap(catalog -> MemberReport.from(catalog.admin(), null));
     }
 
+    /** Like {@link #placementsUntil}, after a command that goes on if this fails. */
     Flux<Placement> progress(Predicate<Placement> isDone) {
-        return polls("").distinctUntilChanged().takeUntil(isDone).onErrorMap(UnfinishedChange::mark);
+        return placementsUntil(isDone).onErrorMap(UnfinishedChange::mark);
+    }
+
+    Flux<Placement> placementsUntil(Predicate<Placement> isDone) {
+        return polls("").distinctUntilChanged().takeUntil(isDone);
+    }
+
+    /** Like {@link #untilNoneLeft}, after a command that goes on if this fails. */
+    Mono<Void> await(String name, ToLongFunction<Placement> left) {
+        return untilNoneLeft(name, left).onErrorMap(UnfinishedChange::mark);
     }
 
     /** Completes when nothing is left. If that number stays the same for too long, fails with the problems. */
-    Mono<Void> await(String name, ToLongFunction<Placement> left) {
+    Mono<Void> untilNoneLeft(String name, ToLongFunction<Placement> left) {
         Mono<Long> stalled = read(name)
                 .flatMap(now -> Mono.error(new RaftException.Unavailable(
                         "No progress for " + PROGRESS_TIMEOUT.toSeconds() + " s; repeat the call to wait longer"
@@ -70,7 +80,6 @@ final class CatalogCalls {
                 .distinctUntilChanged()
                 .takeUntil(count -> count == 0)
                 .timeout(PROGRESS_TIMEOUT, stalled, timers)
-                .onErrorMap(UnfinishedChange::mark)
                 .then();
     }
 

@@ -186,6 +186,6 @@ public final class CatalogClient implements HostClient, HostAdmin {
 
     @Override
     public Flux<Placement> awaitBalance() {
-        return UserCodeGuard.around(catalog.progress(Placement::isBalanced));
+        return UserCodeGuard.around(catalog.placementsUntil(Placement::isBalanced));
     }
 }

@@ -12,6 +12,7 @@ import io.github.reactiveraft.api.host.HostStatus;
 import io.github.reactiveraft.api.host.Placement;
 import io.github.reactiveraft.api.host.internal.compat.PlainSpecs;
 import io.github.reactiveraft.api.internal.FailureReason;
+import io.github.reactiveraft.api.session.UnfinishedChange;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -34,7 +35,7 @@ final class GroupChanges {
 
     Mono<Void> create(GroupSpec spec) {
         // Hosts that have just started tell their kinds a moment later.
-        Mono<Void> registered = catalog.await(
+        Mono<Void> registered = catalog.untilNoneLeft(
                 spec.name(),
                 now -> now.groups().isEmpty() && !hasEnoughHosts(now, spec)
                         ? count(now.hosts().values(), host -> host.kinds().isEmpty() && !host.isDraining())
@@ -58,7 +59,8 @@ final class GroupChanges {
                         .flatMap(stalled -> watch.isLoading().filter(isLoading -> isLoading))
                         .switchIfEmpty(Mono.error(failure)))));
         return Mono.firstWithSignal(loaded.then(Mono.<String>empty()), watch.refusal())
-                .flatMap(reason -> withdraw(spec, reason));
+                .flatMap(reason -> withdraw(spec, reason))
+                .onErrorMap(UnfinishedChange::mark);
     }
 
     /** Shards that serve may have acknowledged commands, so then the operator has to decide. */

@@ -160,7 +160,7 @@ final class MembershipProposer {
      * Whether these are the members already, or will be. Then the version does not count: who got no answer asks again,
      * perhaps another leader, and the first request has changed it.
      */
-    private static boolean isUnderWay(Membership asked, Membership now) {
+    static boolean isUnderWay(Membership asked, Membership now) {
         Membership end = now.end();
         return asked.voters().equals(end.voters())
                 && asked.members().keySet().equals(end.members().keySet())

@@ -106,7 +106,17 @@ public final class MembershipRequestHandler {
                 .delayUntil(added -> proposer.requireUnderstood(wanted))
                 .delayUntil(added -> awaitMajority(wanted, added.keySet(), retryCount))
                 .flatMap(added -> loop.call(() -> decision.make(expected, admitted(wanted, added), added.keySet())))
+                .onErrorResume(
+                        RaftException.Rejected.class, refusal -> loop.call(() -> unlessUnderWay(wanted, refusal)))
                 .map(MembershipReport::encode);
+    }
+
+    /** A request may be a repeated one, whose change goes on even if a new member has stopped answering. */
+    private MembershipReport unlessUnderWay(Membership wanted, RaftException.Rejected refusal) {
+        if (!MembershipProposer.isUnderWay(wanted, proposer.leading().membership())) {
+            throw refusal;
+        }
+        return proposer.report();
     }
 
     private Membership admitted(Membership wanted, Map<NodeId, Newcomer> added) {

@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -98,21 +99,36 @@ public final class MembershipRequests {
         if (group.host().isShared()) {
             return Flux.error(this::placedByHosts);
         }
-        Mono<MembershipReport> begun = Mono.defer(() -> {
-            Bytes request = MembershipRequestHandler.encode(wanted.version(), membership(wanted));
-            Forward forward = new Forward(Forward.Kind.CHANGE_MEMBERS, request);
-            return ask(
-                    own.change(request),
-                    leader -> leader.call(forward, timeouts(MembershipRequestHandler.BEGIN_TIMEOUTS)),
-                    MembershipRequests::report);
-        });
-        return report().flatMapMany(before -> begun.concatWith(later())
-                .onErrorMap(onceAsked)
+        return report().flatMapMany(before -> request(wanted, before)
+                .concatWith(later())
                 .startWith(before)
                 .buffer(2, 1)
                 .takeUntil(pair -> pair.size() == 2 && pair.get(1).isDone())
                 .filter(pair -> pair.size() == 2)
-                .concatMapIterable(pair -> steps(pair.get(0), pair.get(1), wanted)));
+                .concatMapIterable(pair -> steps(pair.get(0), pair.get(1), wanted))
+                .onErrorMap(onceAsked));
+    }
+
+    /** If a repeated request finds a newer version than it names, the first one may have made that. */
+    private Mono<MembershipReport> request(Members wanted, MembershipReport before) {
+        Bytes request = MembershipRequestHandler.encode(wanted.version(), membership(wanted));
+        Forward forward = new Forward(Forward.Kind.CHANGE_MEMBERS, request);
+        AtomicInteger sentCount = new AtomicInteger();
+        return ask(
+                        own.change(request).doFirst(sentCount::incrementAndGet),
+                        leader -> leader.call(forward, timeouts(MembershipRequestHandler.BEGIN_TIMEOUTS))
+                                .doFirst(sentCount::incrementAndGet),
+                        MembershipRequests::report)
+                .onErrorMap(
+                        failure -> sentCount.get() > 1
+                                && wanted.version() == before.version()
+                                && FailureReason.CONCURRENT_CHANGE.isReasonOf(failure),
+                        failure -> replaced("read the members again"));
+    }
+
+    private static RaftException replaced(String details) {
+        return FailureReason.CONCURRENT_CHANGE.attachTo(
+                new RaftException.Unavailable("Another change has replaced this one: " + details));
     }
 
     private RaftException placedByHosts() {
@@ -172,8 +188,7 @@ public final class MembershipRequests {
         // Addresses do not count, because the leader changes them by itself.
         if (now.isDone()
                 && !(members.hasSameNames(wanted) && members.preferred().equals(wanted.preferred()))) {
-            throw FailureReason.CONCURRENT_CHANGE.attachTo(
-                    new RaftException.Unavailable("Another change has replaced this one: the members are " + members));
+            throw replaced("the members are " + members);
         }
         return now.since(before);
     }
