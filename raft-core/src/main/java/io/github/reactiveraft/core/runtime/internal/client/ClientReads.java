@@ -7,6 +7,7 @@ import io.github.reactiveraft.api.RaftStatus;
 import io.github.reactiveraft.api.ReadMode;
 import io.github.reactiveraft.api.ReadToken;
 import io.github.reactiveraft.api.StateMachine;
+import io.github.reactiveraft.api.internal.RoomCheck;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.session.Admission;
 import io.github.reactiveraft.api.session.NamedCodec;
@@ -74,7 +75,7 @@ public final class ClientReads<Q, R> {
         this.loop = loop;
         this.rounds = QueryRounds.of(group, machine, statuses);
         this.state = rounds == null ? machine::query : rounds::query;
-        this.isService = machine.leaderExecution().isPresent();
+        this.isService = machine.leaderExecution().orElse(null) instanceof RoomCheck;
         this.queryCodec = NamedCodec.queries(machine);
         this.resultCodec = NamedCodec.results(machine);
         this.unshared = answer -> PayloadCodec.unshared(resultCodec, answer);
