@@ -51,12 +51,6 @@
             <scope>runtime</scope>
             <optional>true</optional>
         </dependency>
-        <dependency>
-            <groupId>io.github.reactiveraft</groupId>
-            <artifactId>raft-processes</artifactId>
-            <version>${project.version}</version>
-            <scope>test</scope>
-        </dependency>
     </dependencies>
 
     <build>
@@ -124,4 +118,25 @@
             </plugin>
         </plugins>
     </build>
+
+    <profiles>
+        <!-- The build of the demo lacks these modules, and Maven would warn of that. -->
+        <profile>
+            <id>whole</id>
+            <activation>
+                <property>
+                    <name>quick</name>
+                    <value>!demo</value>
+                </property>
+            </activation>
+            <dependencies>
+                <dependency>
+                    <groupId>io.github.reactiveraft</groupId>
+                    <artifactId>raft-processes</artifactId>
+                    <version>${project.version}</version>
+                    <scope>test</scope>
+                </dependency>
+            </dependencies>
+        </profile>
+    </profiles>
 </project>

@@ -28,12 +28,6 @@
             <optional>true</optional>
         </dependency>
         <dependency>
-            <groupId>io.github.reactiveraft</groupId>
-            <artifactId>raft-processes</artifactId>
-            <version>${project.version}</version>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
             <groupId>ch.qos.logback</groupId>
             <artifactId>logback-classic</artifactId>
             <scope>test</scope>
@@ -59,4 +53,25 @@
             </plugin>
         </plugins>
     </build>
+
+    <profiles>
+        <!-- The build of the demo lacks these modules, and Maven would warn of that. -->
+        <profile>
+            <id>whole</id>
+            <activation>
+                <property>
+                    <name>quick</name>
+                    <value>!demo</value>
+                </property>
+            </activation>
+            <dependencies>
+                <dependency>
+                    <groupId>io.github.reactiveraft</groupId>
+                    <artifactId>raft-processes</artifactId>
+                    <version>${project.version}</version>
+                    <scope>test</scope>
+                </dependency>
+            </dependencies>
+        </profile>
+    </profiles>
 </project>

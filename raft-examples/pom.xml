@@ -75,17 +75,6 @@
             <type>test-jar</type>
             <scope>test</scope>
         </dependency>
-        <dependency>
-            <groupId>io.github.reactiveraft</groupId>
-            <artifactId>raft-processes</artifactId>
-            <version>${project.version}</version>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
-            <groupId>io.github.reactiveraft</groupId>
-            <artifactId>raft-test</artifactId>
-            <scope>test</scope>
-        </dependency>
         <!-- The database of the manual's state machine that blocks. -->
         <dependency>
             <groupId>com.h2database</groupId>
@@ -190,4 +179,30 @@
             </plugin>
         </plugins>
     </build>
+
+    <profiles>
+        <!-- The build of the demo lacks these modules, and Maven would warn of that. -->
+        <profile>
+            <id>whole</id>
+            <activation>
+                <property>
+                    <name>quick</name>
+                    <value>!demo</value>
+                </property>
+            </activation>
+            <dependencies>
+                <dependency>
+                    <groupId>io.github.reactiveraft</groupId>
+                    <artifactId>raft-processes</artifactId>
+                    <version>${project.version}</version>
+                    <scope>test</scope>
+                </dependency>
+                <dependency>
+                    <groupId>io.github.reactiveraft</groupId>
+                    <artifactId>raft-test</artifactId>
+                    <scope>test</scope>
+                </dependency>
+            </dependencies>
+        </profile>
+    </profiles>
 </project>

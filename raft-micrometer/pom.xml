@@ -39,14 +39,29 @@
             <artifactId>micrometer-core</artifactId>
         </dependency>
         <dependency>
-            <groupId>io.github.reactiveraft</groupId>
-            <artifactId>raft-test</artifactId>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
             <groupId>ch.qos.logback</groupId>
             <artifactId>logback-classic</artifactId>
             <scope>test</scope>
         </dependency>
     </dependencies>
+
+    <profiles>
+        <!-- The build of the demo lacks these modules, and Maven would warn of that. -->
+        <profile>
+            <id>whole</id>
+            <activation>
+                <property>
+                    <name>quick</name>
+                    <value>!demo</value>
+                </property>
+            </activation>
+            <dependencies>
+                <dependency>
+                    <groupId>io.github.reactiveraft</groupId>
+                    <artifactId>raft-test</artifactId>
+                    <scope>test</scope>
+                </dependency>
+            </dependencies>
+        </profile>
+    </profiles>
 </project>

@@ -32,9 +32,10 @@ class QuickBuildIT {
     }
 
     @Test
-    void buildsTheDemo() throws IOException {
-        Maven.current("quick").run(copy, List.of(), List.of("-Dquick=demo", "package"));
+    void buildsTheDemoWithoutAskingForOtherModules() throws IOException {
+        List<String> output = Maven.current("quick").run(copy, List.of(), List.of("-Dquick=demo", "package"));
 
+        assertThat(output).noneMatch(line -> line.contains("The POM for io.github.reactiveraft"));
         assertThat(copy.resolve("raft-examples/target/counter.jar")).exists();
     }
 
