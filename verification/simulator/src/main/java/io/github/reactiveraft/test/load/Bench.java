@@ -83,6 +83,11 @@ final class Bench {
         links(member).forEach(link -> link.narrow(bytes(perSecond) / deployment.groupCount()));
     }
 
+    /** The commands of the cluster per second that fit on links of so many bytes per second. */
+    double commandsOnLinksOf(int bytesPerSecond) {
+        return bytesPerSecond * deployment.groupCount() / (double) bytes(1);
+    }
+
     /** Lets a member's disk write about so many commands per second. A host also writes them to its journal. */
     void narrowDisk(int member, double perSecond) {
         process(member).narrowFiles(bytes(perSecond) * (deployment.groupCount() > 1 ? 2 : 1));

@@ -20,8 +20,8 @@ public enum LoadCheck {
         LoadPlan plan = LoadPlan.of(seed);
         return switch (this) {
             case SLOW_MEMBER -> SlowMemberCheck.run(application, plan);
-            case BURST -> new OverloadCheck(application, plan).burst();
-            case OVERLOAD -> new OverloadCheck(application, plan).lastingOverload();
+            case BURST -> new OverloadCheck(application, plan, OverloadCheck.MIN_LINK_BYTES).burst();
+            case OVERLOAD -> new OverloadCheck(application, plan, 0).lastingOverload();
             case SLOW_CLUSTER -> SlowClusterCheck.run(application, plan);
         };
     }

@@ -9,6 +9,9 @@ final class OverloadCheck {
     /** The links or the disks carry about so many commands per second, and the others four times as many. */
     private static final int BOTTLENECK = 50;
 
+    /** What a link must carry in a second, with the default timeouts, for a burst to cost no election. */
+    static final int MIN_LINK_BYTES = 16 * 1024;
+
     private static final int BURST_SECONDS = 3;
     private static final double MOST_ENTRIES_PER_COMMAND = 1.1;
     private static final double MOST_BYTES_FACTOR = 1.3;
@@ -29,10 +32,12 @@ final class OverloadCheck {
 
     private record Counts(long commands, long entries, long bytes) {}
 
-    OverloadCheck(Application<?, ?, ?> application, LoadPlan plan) {
+    /** @param minLinkBytes what each link carries in a second, even if that is more than the bottleneck */
+    OverloadCheck(Application<?, ?, ?> application, LoadPlan plan, int minLinkBytes) {
         boolean isDisk = plan.inTurn(List.of(true, false, false));
         bench = new Bench(application, plan);
-        bench.giveCapacity(isDisk ? 4 * BOTTLENECK : BOTTLENECK, isDisk ? BOTTLENECK : 4 * BOTTLENECK);
+        double links = Math.max(isDisk ? 4 * BOTTLENECK : BOTTLENECK, bench.commandsOnLinksOf(minLinkBytes));
+        bench.giveCapacity(links, isDisk ? BOTTLENECK : 4 * BOTTLENECK);
         load = bench.load();
         onlooker = new Onlooker(bench.deployment);
         // Enough commands to keep the bottleneck busy, and too few to wait long.
@@ -49,12 +54,21 @@ final class OverloadCheck {
     }
 
     LoadReport burst() {
+        return withoutElection(burst(1));
+    }
+
+    /** Heartbeats take a third of such a link, so the backlog gets twice the time, and a leader may change. */
+    LoadReport burstBelowMinimum() {
+        return burst(2);
+    }
+
+    private LoadReport burst(int drainFactor) {
         int factor = (int) bench.plan.between(3, 5);
         Counts before = counts();
         load.offer(factor * capacity, BURST_SECONDS);
         // What the least goodput leaves beside the load works off the backlog.
         int drainSeconds = BURST_SECONDS * (100 * factor - LEAST_GOODPUT_PERCENT) / (LEAST_GOODPUT_PERCENT - 50);
-        load.offer(capacity / 2, drainSeconds);
+        load.offer(capacity / 2, drainFactor * drainSeconds);
         Load.Sent after = load.offer(capacity / 2, 6);
         load.offer(capacity / 2, 2);
 
@@ -68,7 +82,7 @@ final class OverloadCheck {
         report.expect(
                 bytes <= MOST_BYTES_FACTOR * calmBytesPerCommand,
                 Math.round(bytes) + " bytes per command against " + Math.round(calmBytesPerCommand));
-        return withoutElection(report);
+        return report;
     }
 
     LoadReport lastingOverload() {
