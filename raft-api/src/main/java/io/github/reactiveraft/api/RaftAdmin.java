@@ -35,11 +35,14 @@ public interface RaftAdmin {
      * the subscriber cancels. Another call replaces the change at any time. To abort it, call this method with the
      * former members; that works even if a new member has failed.
      *
-     * @return the steps; or {@link RaftException.Rejected}, with the reason and nothing changed, if a new member does
-     *     not answer, if the new voters that can be reached do not form a majority, or if the members have changed
-     *     since {@link Members#version}; or {@link RaftException.Unavailable} if no leader can be reached, and then the
-     *     change may go on unless it {@link RaftException#isDefinitelyNotDone}. If another change replaces this one, a
-     *     node fails with {@code Unavailable}, and a client in another process with {@code Rejected}
+     * <p>After any failure, {@link RaftException#isDefinitelyNotDone} tells whether nothing has changed. The type alone
+     * does not, because a request whose answer was lost is repeated, and the first one may have had its effect.
+     *
+     * @return the steps; or {@link RaftException.Rejected}, with the reason, if a new member does not answer, if the
+     *     new voters that can be reached do not form a majority, or if the members have changed since
+     *     {@link Members#version}; or {@link RaftException.Unavailable} if no leader can be reached. If another change
+     *     replaces this one, a node fails with {@code Unavailable}, and a client in another process with
+     *     {@code Rejected}
      */
     default Flux<MemberStep> changeMembers(Members wanted) {
         return Flux.error(unsupported("change the members"));
