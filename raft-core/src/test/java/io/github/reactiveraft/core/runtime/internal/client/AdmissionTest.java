@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.reactiveraft.api.Codec;
+import io.github.reactiveraft.api.LeaderExecution;
 import io.github.reactiveraft.api.RaftException.Overloaded;
 import io.github.reactiveraft.api.ReadMode;
 import io.github.reactiveraft.api.ReadToken;
@@ -15,8 +16,11 @@ import io.github.reactiveraft.api.model.RaftRequest.Forward.Kind;
 import io.github.reactiveraft.api.model.RaftResponse.Forwarded;
 import io.github.reactiveraft.api.model.RaftResponse.Forwarded.Outcome;
 import io.github.reactiveraft.api.model.Ticket;
+import io.github.reactiveraft.core.runtime.Adder;
 import io.github.reactiveraft.core.runtime.Words;
 import io.github.reactiveraft.core.runtime.internal.group.ProcessHeap;
+import java.lang.reflect.Proxy;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import reactor.core.publisher.Mono;
 
@@ -151,6 +155,26 @@ class AdmissionTest extends FrontendFixture {
 
     @Test
     void forwardedQueryOfAPlainStateMachineReachesItsCodecWhateverTheHeap() {
+        assertLargeQueryReachesTheCodec();
+    }
+
+    @Test
+    void forwardedQueryReachesTheCodecOfAUsersOwnLeaderExecutionToo() {
+        LeaderExecution unused = (LeaderExecution) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {LeaderExecution.class}, (proxy, method, arguments) -> {
+                    throw new AssertionError("A query that cannot be decoded must not call " + method);
+                });
+        machine = new Adder() {
+            @Override
+            public Optional<LeaderExecution> leaderExecution() {
+                return Optional.of(unused);
+            }
+        };
+
+        assertLargeQueryReachesTheCodec();
+    }
+
+    private void assertLargeQueryReachesTheCodec() {
         ClientFrontend<Long, Long, Long> frontend = leading();
         heap.resize(ProcessHeap.simulated().budgetBytes());
         Bytes query = Bytes.of(new byte[5 << 20]);
