@@ -4,6 +4,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The lab's group C: persistence and unreliable networks. Each seed is a run of its own. */
 @Tag("sweep")
@@ -46,6 +47,13 @@ class LabPersistenceTest {
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
     void figure8Unreliable(long seed) {
+        LabScenario.FIGURE_8_UNRELIABLE.run(seed);
+    }
+
+    /** With these seeds, a follower is hundreds of entries behind at the end, and needs requests of a useful size. */
+    @ParameterizedTest(name = "seed {0}")
+    @ValueSource(longs = {27_013_000_016L, 27_013_000_093L})
+    void followerCatchesUpInTimeDespiteLossAndReordering(long seed) {
         LabScenario.FIGURE_8_UNRELIABLE.run(seed);
     }
 

@@ -103,7 +103,7 @@ public final class PeerRequestSizer {
     /** The same, if it is known how many bytes were in flight with these data. */
     public void answered(int byteCount, long sentAt, long bytesInFlight) {
         fastestWithData = Math.min(fastestWithData, time.nanos() - sentAt);
-        if (isDelayed(sentAt) && clearedAt - sentAt <= 0) {
+        if (isDelayed(sentAt) && !wasOvertaken(sentAt)) {
             needsProbe = true;
             inTimeCount = 0;
         } else if (count < window) {
@@ -220,6 +220,25 @@ public final class PeerRequestSizer {
         }
     }
 
+    /** Like {@link #unanswered}, on a transport that may lose any message: smaller requests give it more to lose. */
+    public void lost(long sentAt) {
+        if (bytes > FIRST_BYTES || (isDelayed(sentAt) && !wasOvertaken(sentAt))) {
+            unanswered(sentAt);
+        }
+    }
+
+    /**
+     * Like {@link #answeredWithoutData}, on a transport that may reorder messages. A queue would also have held up the
+     * later requests. If one of those came first, this network delays by chance, and small requests do not help.
+     */
+    public void answeredInAnyOrder(long sentAt) {
+        if (!isDelayed(sentAt) || !wasOvertaken(sentAt)) {
+            answeredWithoutData(sentAt);
+        } else if (bytes < FIRST_BYTES) {
+            change(Math.min(maxBytes, FIRST_BYTES));
+        }
+    }
+
     /** The peer never takes this much at a time. */
     public void refused() {
         limit(Math.max(Math.min(maxBytes, MIN_BYTES), bytes / 2));
@@ -229,6 +248,10 @@ public final class PeerRequestSizer {
     public void limit(int byteCount) {
         maxBytes = byteCount;
         change(Math.min(maxBytes, bytes));
+    }
+
+    private boolean wasOvertaken(long sentAt) {
+        return clearedAt - sentAt > 0;
     }
 
     private boolean isDelayed(long sentAt) {

@@ -174,15 +174,19 @@ final class FollowerLink {
     }
 
     private void learnSize(Append append, @Nullable PeerReply reply, long sentAt, long inFlightBytes) {
-        if (reply == null) {
+        if (reply == null && peer.isReliable()) {
             size.unanswered(sentAt);
+        } else if (reply == null) {
+            size.lost(sentAt);
         } else if (append.isHeartbeat() && inFlightBytes == 0) {
             size.answeredAlone(sentAt);
         } else if (append.isHeartbeat() && peer.mayLetHeartbeatsOvertake()) {
             size.answeredAheadOfData(sentAt);
             isOvertaken = progress.inFlightBytes() > 0;
-        } else if (append.isHeartbeat()) {
+        } else if (append.isHeartbeat() && peer.isReliable()) {
             size.answeredWithoutData(sentAt);
+        } else if (append.isHeartbeat()) {
+            size.answeredInAnyOrder(sentAt);
         } else if (!OlderPeers.mayBeTooLarge(reply.response())) {
             size.answered(append.byteCount(), sentAt, inFlightBytes);
         } else if (append.request().entries().count() > 1 && append.byteCount() <= size.bytes()) {

@@ -204,6 +204,49 @@ class PeerRequestSizerTest {
         assertThat(size.bytes()).isEqualTo(KIB);
     }
 
+    @Test
+    void lossMakesSmallRequestsSmallerOnlyIfItMayHaveBeenAQueue() {
+        size.lost(bench.time.nanos());
+        size.lost(overtaken());
+        assertThat(size.bytes()).isEqualTo(4 * KIB);
+
+        long sentAt = bench.time.nanos();
+        bench.passMillis(1_000);
+        size.lost(sentAt);
+
+        assertThat(size.bytes()).isEqualTo(2 * KIB);
+    }
+
+    @Test
+    void anyLossEndsLargeRequests() {
+        answer(4 * KIB, 1);
+        answer(8 * KIB, 1);
+
+        size.lost(bench.time.nanos());
+
+        assertThat(size.bytes()).isEqualTo(4 * KIB);
+    }
+
+    @Test
+    void lateAnswerThatWasOvertakenUndoesTheShrinking() {
+        long sentAt = bench.time.nanos();
+        bench.passMillis(1_000);
+        size.answeredInAnyOrder(sentAt);
+        assertThat(size.bytes()).isEqualTo(2 * KIB);
+
+        size.answeredInAnyOrder(overtaken());
+
+        assertThat(size.bytes()).isEqualTo(4 * KIB);
+    }
+
+    /** When a request was sent that is late by now, although a later one was answered at once. */
+    private long overtaken() {
+        long sentAt = bench.time.nanos();
+        bench.passMillis(1_000);
+        beat(1, false);
+        return sentAt;
+    }
+
     private void answer(int byteCount, int afterMillis) {
         long sentAt = bench.time.nanos();
         bench.passMillis(afterMillis);
