@@ -24,9 +24,9 @@ final class ChildJvm {
      * A finder that crashes, or a mutant that does not link, says nothing about the rule that the mutant breaks. Some
      * tests throw such an error on purpose.
      */
-    private static final Pattern CRASH = Pattern.compile("^Exception in thread \"main\""
-            + "|java\\.lang\\.(NoSuchMethod|NoSuchField|NoClassDefFound|AbstractMethod|IllegalAccess|Verify)Error"
-            + "(?!: As planned)");
+    private static final Pattern CRASH = Pattern.compile("(^Exception in thread \"main\""
+            + "|java\\.lang\\.(NoSuchMethod|NoSuchField|NoClassDefFound|AbstractMethod|IllegalAccess|Verify)Error)"
+            + "(?!.*: As planned)");
 
     private ChildJvm() {}
 
