@@ -7,6 +7,8 @@ import io.github.reactiveraft.api.RaftLimits;
 import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.api.SessionPolicy;
 import io.github.reactiveraft.api.SnapshotPolicy;
+import io.github.reactiveraft.api.model.SnapshotAdoption;
+import io.github.reactiveraft.core.protocol.Effect;
 import io.github.reactiveraft.test.sim.NetworkModel;
 import io.github.reactiveraft.test.sim.Partitions;
 import io.github.reactiveraft.test.sim.SimCluster;
@@ -90,6 +92,8 @@ record CrashScript(String name, ChaosPlan plan, List<Act> acts) {
                 new CrashScript("five members", plan(10, 5, 1_200, 1, 120), List.of()),
                 new CrashScript("the leader of two removes itself", plan(12, 2, 3_400, 1, 400), selfRemoval()),
                 new CrashScript("a former leader with the longest log", plan(13, 3, 4_400, 1, 8_000), longestLog()),
+                // This seed has a state machine that blocks, see MachineKind.
+                new CrashScript("a snapshot overtakes a slow state machine", plan(16, 3, 2_600, 3, 100), overtaking()),
                 // These seeds have a state machine with files, see MachineKind.
                 new CrashScript(FILES_TAKEN, plan(26, 1, 1_600, 2, 40), List.of()),
                 new CrashScript(
@@ -164,6 +168,30 @@ record CrashScript(String name, ChaosPlan plan, List<Act> acts) {
                     cluster.powerCut(leaderNumber(cluster));
                     partitions.heal();
                 }));
+    }
+
+    /**
+     * A follower's state machine stalls while entries are committed. The follower is cut off until it needs a snapshot,
+     * and the state machine asks for more entries at the moment when that snapshot replaces the log.
+     */
+    private static List<Act> overtaking() {
+        return List.of(
+                new Act(1_000, (cluster, partitions, machines) -> {
+                    int slow = follower(cluster);
+                    cluster.process(slow).ifPresent(process -> process.stallStateMachine(true));
+                    cluster.observe((node, effects, view) -> {
+                        if (cluster.number(node) == slow && effects.stream().anyMatch(CrashScript::replacesLog)) {
+                            cluster.process(slow).ifPresent(process -> process.stallStateMachine(false));
+                        }
+                    });
+                }),
+                new Act(1_300, (cluster, partitions, machines) -> partitions.isolate(cluster.id(follower(cluster)))),
+                new Act(2_200, (cluster, partitions, machines) -> partitions.heal()));
+    }
+
+    private static boolean replacesLog(Effect effect) {
+        SnapshotAdoption adoption = effect instanceof Effect.Persist write ? write.adoption() : null;
+        return adoption != null && adoption.isReset();
     }
 
     /** The lives that the members are in: a member that starts again is another node. */
