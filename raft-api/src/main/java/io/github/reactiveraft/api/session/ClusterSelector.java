@@ -132,9 +132,20 @@ final class ClusterSelector {
         boolean isServingWithoutId = clusters.stream().anyMatch(one -> one.id() == null && one.hasLeader());
         return clusters.stream()
                 .filter(one -> one.id() != null && !one.isRestored())
-                .filter(one -> hasTakenOver(one)
-                        || (!isServingWithoutId && one.voterCount() > 1 && countAtOwnAddresses(one) > 0))
+                .filter(one -> hasTakenOver(one) || (!isServingWithoutId && mayHaveFirstId(one)))
                 .findFirst();
+    }
+
+    private boolean mayHaveFirstId(Cluster other) {
+        return !other.isRestored() && other.voterCount() > 1 && countAtOwnAddresses(other) > 0;
+    }
+
+    /**
+     * A node that was removed before the cluster got its id names its last leader for a while. It must not replace what
+     * the client knows about its cluster, or the client would never recognise that cluster again.
+     */
+    private boolean mayBeLeftBehind(Cluster own, List<Cluster> others) {
+        return own.id() == null && !hasTakenOver(own) && others.stream().anyMatch(this::mayHaveFirstId);
     }
 
     /**
@@ -155,8 +166,11 @@ final class ClusterSelector {
             return successor;
         }
         if (own.isPresent() && own.get().hasLeader()) {
-            onServing(own.get());
-            others.forEach(this::rememberAsForeign);
+            if (!mayBeLeftBehind(own.get(), others)) {
+                onServing(own.get());
+                others.forEach(this::rememberAsForeign);
+            }
+            candidacy = null;
             return Optional.empty();
         }
         Cluster other = others.stream()

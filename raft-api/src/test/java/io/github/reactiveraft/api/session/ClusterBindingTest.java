@@ -146,6 +146,37 @@ class ClusterBindingTest implements ClusterBinding.Nodes {
     }
 
     @Test
+    void removedNodeThatStillNamesALeaderDoesNotHideTheFirstId() {
+        run(null, "3 member led", "a", "b");
+        connect();
+        ClusterPin first = binding.pin();
+
+        stop("b");
+        run(OWN, "3 member led", "a", "c");
+        run(null, "1 member led", "d");
+        surveyFor(Duration.ofSeconds(1));
+        assertThat(ids).isEmpty();
+        run(null, "1 member", "d");
+        surveyFor(Duration.ofSeconds(1));
+
+        assertThat(ids).containsExactly(OWN);
+        assertThat(binding.pin()).isSameAs(first);
+    }
+
+    @Test
+    void firstIdIsNotTakenFromAClusterThatWasSeenAtTheAddressOfAFormerMember() {
+        run(null, "3 member led", "a", "b", "c");
+        connect();
+
+        run(OTHER, "3 member led", "c", "d");
+        surveyFor(Duration.ofSeconds(1));
+        run(null, "3 member", "a", "b");
+        surveyFor(Duration.ofMinutes(1));
+
+        assertThat(ids).isEmpty();
+    }
+
+    @Test
     void pinnedClientFailsWithBothIdsUntilItsClusterIsBack() {
         binding = new ClusterBinding(this, OWN, clock);
         connectToOwn();
