@@ -67,6 +67,12 @@
             <scope>test</scope>
         </dependency>
         <dependency>
+            <!-- Planted bugs name its tests, so it has to be built first. -->
+            <groupId>io.github.reactiveraft</groupId>
+            <artifactId>raft-config</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
             <groupId>com.tngtech.archunit</groupId>
             <artifactId>archunit-junit5</artifactId>
             <scope>test</scope>

@@ -11,11 +11,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Lets a finder loose on a mutant, in a virtual machine of its own. */
 final class ChildJvm {
 
     static final Path RECIPES = Path.of("target", "mutants", "recipes");
+
+    /** The modules whose tests a child can run, besides those of the recipes and the simulator. */
+    static final List<String> TESTED_MODULES =
+            List.of("raft-api", "raft-core", "raft-tables", "raft-test", "raft-transport-rsocket", "raft-config");
 
     /** It is over before a better compiler would have paid. */
     private static final List<String> SHORT_LIVED = List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC");
@@ -69,10 +74,7 @@ final class ChildJvm {
                 RECIPES.toString(),
                 // For the tests of raft-test. As a dependency, it would fall under the rules for the libraries.
                 "../processes/target/classes",
-                testsOf("raft-api"),
-                testsOf("raft-core"),
-                testsOf("raft-tables"),
-                testsOf("raft-test")));
+                TESTED_MODULES.stream().map(ChildJvm::testsOf).collect(Collectors.joining(File.pathSeparator))));
         line.addAll(command);
         return line;
     }

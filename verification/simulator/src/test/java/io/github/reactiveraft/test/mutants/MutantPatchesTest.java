@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,6 +38,20 @@ class MutantPatchesTest {
     void everyMutantApplies() {
         assertThat(Mutant.all())
                 .allSatisfy(mutant -> assertThatCode(mutant::mutated).doesNotThrowAnyException());
+    }
+
+    @Test
+    void sweepCanRunEveryTestThatAMutantNames() {
+        List<Path> sources = Stream.concat(
+                        ChildJvm.TESTED_MODULES.stream().map(module -> Path.of("../..", module)),
+                        Stream.of(Overlay.RECIPES, Path.of(".")))
+                .map(module -> module.resolve("src/test/java"))
+                .toList();
+
+        assertThat(Mutant.all().stream().flatMap(mutant -> mutant.killedBy().stream()))
+                .allSatisfy(name -> assertThat(sources)
+                        .as(name)
+                        .anyMatch(root -> Files.exists(root.resolve(name.replace('.', '/') + ".java"))));
     }
 
     @Test

@@ -38,6 +38,8 @@ final class TestSearch {
                 .selectors(selectors)
                 .filters(TagFilter.excludeTags("sweep"))
                 .configurationParameter("junit.jupiter.execution.timeout.testable.method.default", "1 m")
+                // The transport's tests would turn their check for leaks on for the tests of all modules.
+                .configurationParameter("junit.jupiter.extensions.autodetection.enabled", "false")
                 .build();
     }
 
