@@ -48,6 +48,12 @@ final class BrokenConnections {
                 .thenComparing(Comparator.naturalOrder());
         return all.stream()
                 .map(problem -> {
+                    if (problem.code() == ProblemCode.ON_PROBATION) {
+                        // A leader that loses its majority by a broken connection need not be the end that is blamed.
+                        return problem.suspecting(cutFrom.getOrDefault(problem.member(), Set.of()).stream()
+                                .sorted()
+                                .toList());
+                    }
                     NodeId reporter = problem.subject().reporter();
                     boolean isReporterToBlame = isBetweenTwo(problem)
                             && runs.test(problem.member(), problem.group())
