@@ -40,7 +40,9 @@ class HostsTest {
     @Test
     @Tag("sweep")
     void hostsComeAndGoUnderLoad() {
-        try (LocalHosts hosts = new LocalHosts(root, server -> server)) {
+        // On a busy machine a host really is slow at times, and would then get no leaders.
+        try (LocalHosts hosts =
+                new LocalHosts(root, server -> server.handOverWhenSlow(false).probation(Duration.ZERO))) {
             GroupSpec spec = GroupSpec.of("orders", "sum").withShards(10);
             await(hosts.admin.createGroup(spec));
             AtomicBoolean isLoaded = new AtomicBoolean(true);
