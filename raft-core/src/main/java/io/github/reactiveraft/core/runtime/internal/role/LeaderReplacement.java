@@ -7,6 +7,7 @@ import io.github.reactiveraft.core.protocol.Event;
 import io.github.reactiveraft.core.protocol.Event.HandoverAsked;
 import io.github.reactiveraft.core.protocol.Event.QuorumLost;
 import io.github.reactiveraft.core.protocol.Quorum;
+import io.github.reactiveraft.core.protocol.RaftView;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.group.Slowness;
 import io.github.reactiveraft.core.runtime.internal.peer.ConnectionCheck;
@@ -83,7 +84,8 @@ final class LeaderReplacement {
                         && own.isOngoing()
                         && !own.evidence().isFromLoad()
                         && group.time().nanos() - excusedUntil >= 0
-                        && !isIntended(own, members))
+                        && !isIntended(own, members)
+                        && !isAheadWithItsDisk(own))
                 .filter(own -> new Quorum(members).isReached(voter -> isMuchFaster(voter, own)));
     }
 
@@ -94,6 +96,15 @@ final class LeaderReplacement {
         return (own.isOfNetwork() && members.isPreferred(group.self()) && !hasBacklog(own))
                 || (own.kind() == Slowness.Kind.DISTANCE
                         && (candidacy.wasAsked() || group.host().isShared()));
+    }
+
+    /**
+     * An overloaded leader writes more than its followers get, which makes its disk look slow. But the commands wait
+     * for the followers then, and none of those has the log to take over.
+     */
+    private boolean isAheadWithItsDisk(Slowness own) {
+        RaftView view = leadership.view();
+        return own.kind() == Slowness.Kind.DISK && view.durableIndex() > view.commitIndex();
     }
 
     /** Its slowness is confirmed already, so a single late write on any member would otherwise depose it. */
