@@ -36,6 +36,7 @@ class LoadSweepTest {
                 new LoadCase(Application.hosts(), LoadCheck.OVERLOAD, 27_012_200_011L),
                 new LoadCase(Application.hosts(), LoadCheck.OVERLOAD, 27_013_100_007L),
                 new LoadCase(Application.nodes(), LoadCheck.SLOW_CLUSTER, 6),
+                new LoadCase(Application.service(), LoadCheck.SLOW_CLUSTER, 27_013_100_028L),
                 new LoadCase(Application.service(), LoadCheck.SLOW_CLUSTER, 27_012_200_004L),
                 new LoadCase(Application.nodes(), LoadCheck.SLOW_CLUSTER, 27_012_200_009L),
                 new LoadCase(Application.hosts(), LoadCheck.SLOW_CLUSTER, 27_012_000_012L),

@@ -17,6 +17,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -37,6 +38,7 @@ public final class ExecutionStage<R> {
     private final Replica<?, R> replica;
     private final ProposalQueue<R> queue;
     private final LongSupplier writeBytes;
+    private final BooleanSupplier isDiskSlow;
     private final DrainLoop drain = new DrainLoop();
 
     /** Taken from the queue, and not proposed yet. */
@@ -57,8 +59,10 @@ public final class ExecutionStage<R> {
             Replica<?, R> replica,
             ProposalQueue<R> queue,
             LongSupplier writeBytes,
+            BooleanSupplier isDiskSlow,
             LongSupplier roundTrip) {
         this.writeBytes = writeBytes;
+        this.isDiskSlow = isDiskSlow;
         this.inFlight = new BatchesInFlight(group, overlay, roundTrip, this::wake);
         this.group = group;
         this.loop = loop;
@@ -104,7 +108,7 @@ public final class ExecutionStage<R> {
             return null;
         }
         if (waiting.isEmpty()) {
-            queue.take().forEach(pending -> ExecutionStep.addAll(pending, inFlight, waiting));
+            queue.take(batchBytes()).forEach(pending -> ExecutionStep.addAll(pending, inFlight, waiting));
         }
         RaftView view = loop.view();
         if (view.role() != Role.LEADER
@@ -130,6 +134,13 @@ public final class ExecutionStage<R> {
                 Instant.ofEpochMilli(queue.logTime()),
                 group.limits().windowBytes() - overlay.inFlightBytes());
         return execute(plan, draft);
+    }
+
+    /** On a slow disk no batch runs ahead, so each has to fill a write. */
+    private long batchBytes() {
+        long ofDisk = isDiskSlow.getAsBoolean() ? writeBytes.getAsLong() : 0;
+        return Math.max(
+                group.limits().batchBytes(), Math.min(ofDisk, group.limits().windowBytes()));
     }
 
     /** It stops after a switch of the command version, so that no command follows that in the log. */

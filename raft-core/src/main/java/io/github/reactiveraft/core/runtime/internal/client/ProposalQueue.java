@@ -130,7 +130,8 @@ public final class ProposalQueue<R> {
             stage.wake();
             return;
         }
-        for (List<PendingEntries<R>> batch = take(); !batch.isEmpty(); batch = take()) {
+        int maxBytes = limits.batchBytes();
+        for (List<PendingEntries<R>> batch = take(maxBytes); !batch.isEmpty(); batch = take(maxBytes)) {
             offerBatch(batch);
         }
     }
@@ -161,9 +162,9 @@ public final class ProposalQueue<R> {
     }
 
     /** The next batch of requests, without those that are withdrawn. */
-    List<PendingEntries<R>> take() {
+    List<PendingEntries<R>> take(long maxBytes) {
         collect();
-        return take(queue, limits.batchBytes());
+        return take(queue, maxBytes);
     }
 
     private void collect() {

@@ -52,6 +52,7 @@ public final class LogWriter {
     private volatile List<Persist> writing = List.of();
 
     private volatile long groupBytes = WriteSizer.MAX_BYTES;
+    private volatile boolean isSlow;
 
     /**
      * @param stopwatch times each call of the storage, which leaves out the wait for the io thread
@@ -82,6 +83,11 @@ public final class LogWriter {
     /** How much the disk can take in one write without looking stalled; from any thread. */
     public long groupBytes() {
         return groupBytes;
+    }
+
+    /** Whether the latest writes have taken so long that their size is limited; from any thread. */
+    public boolean isSlow() {
+        return isSlow;
     }
 
     /** Queues a write; on the loop only. */
@@ -143,6 +149,7 @@ public final class LogWriter {
             bytes += write.entries().byteCount();
         }
         groupBytes = sizer.next(bytes, nanos);
+        isSlow = sizer.isSlow();
         speed.wrote(nanos);
     }
 

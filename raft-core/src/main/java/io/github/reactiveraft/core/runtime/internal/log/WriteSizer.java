@@ -39,11 +39,15 @@ final class WriteSizer {
         nanos = (nanos + takenNanos) / 2;
         boolean isSmall = bytes <= 2 * MIN_BYTES && writtenBytes <= 2 * MIN_BYTES;
         latency = isSmall ? nanos : Math.min(nanos, latency);
-        if (nanos < SHORT_NANOS) {
+        if (!isSlow()) {
             return MAX_BYTES;
         }
         double allowed = Math.max(SHORT_NANOS, (stallNanos - latency) / STALL_PART);
         double growth = allowed / Math.max(allowed / MAX_GROWTH, (double) (nanos - latency));
         return Math.max(MIN_BYTES, Math.min(MAX_BYTES, (long) (growth * (double) bytes)));
+    }
+
+    boolean isSlow() {
+        return nanos >= SHORT_NANOS;
     }
 }

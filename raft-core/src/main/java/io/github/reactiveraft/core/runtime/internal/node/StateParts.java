@@ -86,6 +86,7 @@ final class StateParts<C, Q, R> {
                 replica,
                 frontend.proposals(),
                 replication.writer::groupBytes,
+                replication.writer::isSlow,
                 replication::roundTripNanos);
     }
 
