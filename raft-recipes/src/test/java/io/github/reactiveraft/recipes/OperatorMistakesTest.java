@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class OperatorMistakesTest {
 
     static LongStream fewSeeds() {
-        return LongStream.rangeClosed(1, 4);
+        return LongStream.of(1, 2, 3, 4, 27_013_200_245L);
     }
 
     static LongStream manySeeds() {

@@ -2,6 +2,7 @@ package io.github.reactiveraft.test.sim;
 
 import io.github.reactiveraft.api.Change;
 import io.github.reactiveraft.api.ClusterId;
+import io.github.reactiveraft.api.Members;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.ReadToken;
@@ -15,6 +16,8 @@ import io.github.reactiveraft.test.sim.ClientCall.Question;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -106,7 +109,21 @@ final class SimClientLinks implements ClusterBinding.Nodes {
             throw FailureReason.OTHER_CLUSTER_ID.attachTo(
                     new RaftException.Unavailable("Other cluster: " + ClusterPin.refusal(node.value(), own, wanted)));
         }
+        if (own == null && binding.isBoundTo(null) && NodeReport.hasLeader(gateway)) {
+            gateway.knownMembers()
+                    .onErrorComplete(RaftException.class)
+                    .subscribe(this::onMembers)
+                    .dispose();
+        }
         return gateway;
+    }
+
+    /** A real client listens to its leader, and by the members it recognises its cluster when that gets an id. */
+    private void onMembers(Members told) {
+        SortedMap<NodeId, String> addresses = new TreeMap<>();
+        told.voters().forEach(voter -> addresses.put(voter, voter.value()));
+        told.learners().forEach(learner -> addresses.put(learner, learner.value()));
+        binding.onMembers(new Members(told.voters(), told.learners(), addresses, told.version()));
     }
 
     <T> Mono<T> call(NodeId node, Question<T> question) {
