@@ -13,6 +13,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +34,9 @@ final class ClientChecks {
 
     /** The same for what it read of any member's state. */
     private final SortedMap<Integer, SortedMap<Integer, Integer>> knownLocally = new TreeMap<>();
+
+    /** What to report if these values, which a client has seen early, are not in the final log. */
+    private final SortedMap<Long, String> seenEarly = new TreeMap<>();
 
     private int operationCount;
 
@@ -59,6 +63,9 @@ final class ClientChecks {
 
         /** The commands that any member has applied, in the order of the log; grows at its end only. */
         List<RegisterWrite> applied();
+
+        /** Whether a node with lost data runs. It may apply a command first, and {@link #applied} leaves it out. */
+        boolean hasUncheckedNode();
     }
 
     ClientChecks(Witness observer) {
@@ -79,6 +86,13 @@ final class ClientChecks {
                         .mapToObj(cluster::applied)
                         .max(Comparator.comparingInt(List::size))
                         .orElseThrow();
+            }
+
+            @Override
+            public boolean hasUncheckedNode() {
+                return IntStream.range(0, cluster.size())
+                        .anyMatch(node -> cluster.checks().isLost(cluster.id(node))
+                                && cluster.node(node).isPresent());
             }
         });
     }
@@ -112,8 +126,7 @@ final class ClientChecks {
                 now());
         operationCount++;
         Finding.unless(answer.value() == write.value(), () -> write + " was answered with " + answer);
-        Integer place = place(write.value());
-        Finding.unless(place != null, () -> write + " was acknowledged and is in no log");
+        Integer place = placeOfSeen(write.value(), () -> write + " was acknowledged and is in no log");
         if (answer.isDone() && place != null) {
             remember(write.client(), write.key(), place);
         }
@@ -133,23 +146,39 @@ final class ClientChecks {
         long value = answer.value();
         history.complete(handle, new RegisterOutput.Value<>(value), now());
         operationCount++;
-        remember(client, key, placeOfRead(client, key, value));
+        Integer place = placeOfRead(client, key, value);
+        if (place != null) {
+            remember(client, key, place);
+        }
     }
 
-    private int placeOfRead(int client, int key, long value) {
+    private @Nullable Integer placeOfRead(int client, int key, long value) {
         Entry source = writes.get(value);
         Finding.unless(
                 value == RegisterWrite.INITIAL || (source != null && source.write.key() == key),
                 () -> "c" + client + " read " + value + " of k" + key + ", which nobody wrote there");
-        Integer place = value == RegisterWrite.INITIAL ? Integer.valueOf(0) : place(value);
-        Finding.unless(place != null, () -> "c" + client + " read " + value + ", which is in no log");
-        return place == null ? 0 : place;
+        return value == RegisterWrite.INITIAL
+                ? Integer.valueOf(0)
+                : placeOfSeen(value, () -> "c" + client + " read " + value + ", which is in no log");
+    }
+
+    /** The place of a value that a client has seen; null if only the final log can tell. */
+    private @Nullable Integer placeOfSeen(long value, Supplier<String> finding) {
+        Integer place = place(value);
+        if (place == null) {
+            Finding.unless(observer.hasUncheckedNode(), finding);
+            seenEarly.put(value, finding.get());
+        }
+        return place;
     }
 
     /** A state that may be old, but is one that there was, and none before what the client read like this already. */
     void localRead(int client, int key, RegisterAnswer answer) {
         operationCount++;
-        int place = placeOfRead(client, key, answer.value());
+        Integer place = placeOfRead(client, key, answer.value());
+        if (place == null) {
+            return;
+        }
         Integer before =
                 knownLocally.computeIfAbsent(client, none -> new TreeMap<>()).put(key, place);
         Finding.unless(
@@ -193,6 +222,7 @@ final class ClientChecks {
     Verdict judge() {
         place(RegisterWrite.INITIAL);
         replay();
+        seenEarly.forEach((value, finding) -> Finding.unless(places.containsKey(value), () -> finding));
         for (Entry entry : writes.values()) {
             boolean isLogged = places.containsKey(entry.write.value());
             Finding.unless(

@@ -6,10 +6,12 @@ import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.api.StorageHealth;
 import io.github.reactiveraft.api.spi.StorageException.Reason;
+import io.github.reactiveraft.core.protocol.Effect;
 import io.github.reactiveraft.test.sim.SimCluster;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
@@ -27,6 +29,9 @@ final class Convergence {
     private static final Duration CHANGE_LIMIT = Duration.ofSeconds(30);
     private static final Duration QUIET = Duration.ofSeconds(10);
     private static final int OPERATION_COUNT = 10;
+
+    /** A leader that was slow until the healing needs two rounds of comparing speeds to learn that it is no longer. */
+    private static final Duration LATE_HANDOVER = Duration.ofSeconds(3);
 
     private final SimCluster<?, ?, ?> cluster;
     private final Machines machines;
@@ -55,8 +60,20 @@ final class Convergence {
         machines.disks().requireSound();
         await(LEADER_LIMIT, "a leader that is a voter", this::isLedByVoter);
         await(AGREEMENT_LIMIT, "all sound members having applied the same", this::isAgreed);
-        long term = highestTerm();
-        cluster.advance(QUIET);
+        requireQuiet();
+    }
+
+    private void requireQuiet() {
+        long before = highestTerm();
+        AtomicBoolean hasHandedOver = new AtomicBoolean();
+        cluster.observe((node, effects, view) -> {
+            if (effects.stream().anyMatch(Effect.HandOver.class::isInstance)) {
+                hasHandedOver.set(true);
+            }
+        });
+        cluster.advance(LATE_HANDOVER);
+        long term = hasHandedOver.get() ? Math.min(highestTerm(), before + 1) : before;
+        cluster.advance(QUIET.minus(LATE_HANDOVER));
         Finding.unless(
                 highestTerm() == term && leaderCount() == 1,
                 () -> "A healed cluster holds elections: from term " + term + " it went to " + highestTerm()

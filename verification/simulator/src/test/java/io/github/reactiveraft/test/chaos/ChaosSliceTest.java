@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A slice of the chaos sweep, so that a build notices at once what the sweep would find first. */
 @ExtendWith(Quiet.class)
@@ -47,5 +48,14 @@ class ChaosSliceTest {
         assertThat(report.violation()).isEmpty();
         assertThat(report.doubt()).isEmpty();
         assertThat(report.operationCount()).isGreaterThan(50);
+    }
+
+    @Tag("sweep")
+    @ParameterizedTest(name = "seed {0}")
+    @ValueSource(longs = {27_013_200_270L, 27_013_200_359L, 27_013_201_054L})
+    void wholeRunsThatHaveRaisedAFalseAlarm(long seed) {
+        ChaosReport report = ChaosRun.of(ChaosPlan.of(seed), "replay " + seed);
+
+        assertThat(report.violation()).isEmpty();
     }
 }

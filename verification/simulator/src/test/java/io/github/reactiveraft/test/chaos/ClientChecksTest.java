@@ -18,6 +18,7 @@ class ClientChecksTest {
 
     private final List<RegisterWrite> log = new ArrayList<>();
     private long now;
+    private boolean hasUncheckedNode;
 
     private final ClientChecks clientChecks = new ClientChecks(new ClientChecks.Witness() {
         @Override
@@ -28,6 +29,11 @@ class ClientChecksTest {
         @Override
         public List<RegisterWrite> applied() {
             return log;
+        }
+
+        @Override
+        public boolean hasUncheckedNode() {
+            return hasUncheckedNode;
         }
     });
 
@@ -149,6 +155,17 @@ class ClientChecksTest {
         RegisterWrite write = begun(1, 1, ANY);
 
         assertFound("which is in no log", () -> read(2, KEY, write.value()));
+    }
+
+    @Test
+    void readBesideAnUncheckedNodeIsJudgedByTheFinalLog() {
+        hasUncheckedNode = true;
+        RegisterWrite write = begun(1, 1, ANY);
+        clientChecks.localRead(2, KEY, done(write));
+
+        assertFound("which is in no log", clientChecks::judge);
+        log.add(write);
+        assertThat(clientChecks.judge().isLinearizable()).isTrue();
     }
 
     @Test
