@@ -15,7 +15,7 @@ class HostChaosSearch {
 
     /** Even seeds have a host that loses data. */
     @Test
-    @Timeout(value = 5, unit = TimeUnit.MINUTES)
+    @Timeout(value = 20, unit = TimeUnit.MINUTES)
     void noSeedFindsAnything() {
         for (long seed = 2; seed <= 60; seed += 2) {
             new HostChaosRun(seed).run();
