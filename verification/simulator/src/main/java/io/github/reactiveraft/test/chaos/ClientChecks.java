@@ -65,7 +65,9 @@ final class ClientChecks {
         List<RegisterWrite> applied();
 
         /** Whether a node with lost data runs. It may apply a command first, and {@link #applied} leaves it out. */
-        boolean hasUncheckedNode();
+        default boolean hasUncheckedNode() {
+            return false;
+        }
     }
 
     ClientChecks(Witness observer) {
