@@ -3,15 +3,18 @@ package io.github.reactiveraft.test.chaos;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.api.model.Membership;
+import io.github.reactiveraft.core.protocol.Quorum;
 import io.github.reactiveraft.test.sim.Fault;
 import io.github.reactiveraft.test.sim.SimCluster;
 import io.github.reactiveraft.test.sim.SimProcess;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import reactor.core.scheduler.Scheduler;
@@ -121,7 +124,7 @@ final class Machines {
 
     /** Whether a member's data may be spoiled beyond repair, and is not yet. */
     boolean isVictim(int node) {
-        return victims.contains(node) && !lost.contains(node);
+        return dispensable().contains(node) && !lost.contains(node);
     }
 
     /** Takes a member down and starts it again some time later; answers whether it was up. */
@@ -208,12 +211,22 @@ final class Machines {
 
     /** Takes down all but a bare majority, of members whose data is sound for certain, until {@link #wake}. */
     void rest() {
-        for (int node : victims) {
+        for (int node : dispensable()) {
             resting.add(node);
             if (isUp(node)) {
                 kill(node, false);
             }
         }
+    }
+
+    /** The victims, or none while the others need a member that has missed the bootstrap and is not admitted yet. */
+    private Set<Integer> dispensable() {
+        Membership members = cluster.checks().membership();
+        Predicate<NodeId> isAdmitted = voter -> members.dataOf(voter) != 0;
+        boolean needsLateMember = members.voters().stream().anyMatch(isAdmitted)
+                && !members.voters().stream().allMatch(isAdmitted)
+                && !new Quorum(members).isReached(isAdmitted.and(voter -> !victims.contains(cluster.number(voter))));
+        return needsLateMember ? Set.of() : victims;
     }
 
     /** Those that a majority has to manage with. */
@@ -235,7 +248,7 @@ final class Machines {
 
     /** Heals only those whose data is sound for certain, and returns them. Others that are down stay down. */
     List<NodeId> healMajority() {
-        resting.addAll(victims);
+        resting.addAll(dispensable());
         awake().forEach(this::heal);
         return awake().stream().map(this::id).toList();
     }
