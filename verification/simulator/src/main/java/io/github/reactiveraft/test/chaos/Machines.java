@@ -124,7 +124,10 @@ final class Machines {
 
     /** Whether a member's data may be spoiled beyond repair, and is not yet. */
     boolean isVictim(int node) {
-        return dispensable().contains(node) && !lost.contains(node);
+        // Only the first commit tells who has missed the bootstrap.
+        boolean isBootstrapping =
+                cluster.checks().hasHadLeader() && cluster.checks().membership().equals(Membership.NONE);
+        return !isBootstrapping && dispensable().contains(node) && !lost.contains(node);
     }
 
     /** Takes a member down and starts it again some time later; answers whether it was up. */
