@@ -143,6 +143,9 @@ public final class MistakeRun<C, Q, R> {
         LastingFaults lasting = new LastingFaults(
                 site.simulation(), site.network(), voters, id -> site.host(id).process());
         site.network().healAmong(voters);
+        if (site.plan().has(Mistake.VERSION_SWITCH)) {
+            requireSwitch(group.client());
+        }
         lasting.strike(voters, (voters.size() - 1) / 2, group.leader().map(RaftStatus::node), name);
         site.simulation().advance(STEADY);
         load.dispose();
@@ -150,6 +153,15 @@ public final class MistakeRun<C, Q, R> {
                 site.simulation(),
                 List.of(new ServingCheck<>(site.simulation(), site.network(), group, lasting::isSound)));
         requireEnd(site.workload().finish(group.client()), "The last check");
+    }
+
+    /** A restore may have taken the switch back, and it needs every member, so it must come before the faults. */
+    private void requireSwitch(RaftClient<C, Q, R> client) {
+        Mono<Void> switched = Mono.defer(() -> client.admin().commandVersions())
+                .filter(now -> now.understood().values().stream().allMatch(version -> version == now.inForce()))
+                .switchIfEmpty(Mono.error(() -> new RaftException.Unavailable("Not switched yet")))
+                .then();
+        requireEnd(retried(switched), "The switch of the command version");
     }
 
     /** The first two clients know the initial members. The others know all nodes, so they meet every cluster. */
