@@ -125,7 +125,7 @@ public final class ServingCheck<C, Q, R> {
     private Mono<String> falseClaim(RaftNode<C, Q, R> member, NodeId leader) {
         return endingProbe(member)
                 .cast(String.class)
-                // That is the log's answer, where a write takes about as long as a session lives.
+                // On a very slow disk a session can expire during one write, although the member serves.
                 .onErrorComplete(RaftException.SessionExpired.class)
                 .onErrorResume(RaftException.class, failure -> Mono.justOrEmpty(falseClaim(member, leader, failure)));
     }
