@@ -26,7 +26,7 @@ class ReleasedTextsTest {
             core/host/internal/GroupGateways | is a host, and knows no group
             transport/rsocket/internal/wire/ClientRequest | Unknown route; there are
             api/session/PayloadCodec | Cannot be decoded
-            core/runtime/internal/client/PendingRead | The query failed
+            core/runtime/internal/read/PendingRead | The query failed
             core/runtime/internal/member/MembershipProposer | wait for its end and read them again
             core/runtime/internal/node/InboundRpcs | 'The disk takes no entries: '
             transport/rsocket/internal/server/ClusterIdCheck | 'OTHER_CLUSTER '

@@ -9,6 +9,7 @@ import io.github.reactiveraft.api.Wakeup;
 import io.github.reactiveraft.core.protocol.RaftView;
 import io.github.reactiveraft.core.runtime.internal.group.FailingTasks;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
+import io.github.reactiveraft.core.runtime.internal.read.ReadIndexRequests;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;

@@ -1,6 +1,5 @@
 /**
- * What clients ask of a node: commands, reads and watches, of its own process and of others. It is admitted, batched,
- * forwarded to the leader, and answered here. Internal.
+ * Where the requests of clients enter a node, which decides whether it serves them itself or asks the leader. Internal.
  */
 @NullMarked
 package io.github.reactiveraft.core.runtime.internal.client;

@@ -16,7 +16,7 @@ import io.github.reactiveraft.api.model.RaftResponse;
 import io.github.reactiveraft.api.model.RaftResponse.Refused;
 import io.github.reactiveraft.api.spi.PeerReply;
 import io.github.reactiveraft.core.protocol.MembershipSteps;
-import io.github.reactiveraft.core.runtime.internal.client.ForwardedAnswers;
+import io.github.reactiveraft.core.runtime.internal.forwarding.ForwardedAnswers;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.loop.StatusPublisher;
 import io.github.reactiveraft.core.runtime.internal.peer.MessageType;

@@ -1,11 +1,11 @@
 package io.github.reactiveraft.core.runtime.internal.monitor;
 
 import io.github.reactiveraft.api.NodeMetrics;
-import io.github.reactiveraft.core.runtime.internal.client.WatchRegistry;
 import io.github.reactiveraft.core.runtime.internal.group.Backlog;
 import io.github.reactiveraft.core.runtime.internal.log.LogWriter;
 import io.github.reactiveraft.core.runtime.internal.loop.RaftLoop;
 import io.github.reactiveraft.core.runtime.internal.state.Applier;
+import io.github.reactiveraft.core.runtime.internal.watch.WatchRegistry;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;

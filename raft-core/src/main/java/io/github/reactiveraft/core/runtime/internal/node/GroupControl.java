@@ -1,6 +1,5 @@
 package io.github.reactiveraft.core.runtime.internal.node;
 
-import io.github.reactiveraft.core.runtime.internal.client.WatchRegistry;
 import io.github.reactiveraft.core.runtime.internal.diagnosis.NodeDiagnosis;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.group.GroupStorage;
@@ -8,6 +7,7 @@ import io.github.reactiveraft.core.runtime.internal.log.LogCache;
 import io.github.reactiveraft.core.runtime.internal.loop.RaftLoop;
 import io.github.reactiveraft.core.runtime.internal.member.MembershipRequests;
 import io.github.reactiveraft.core.runtime.internal.role.RoleFlows;
+import io.github.reactiveraft.core.runtime.internal.watch.WatchRegistry;
 
 /** The parts of a group that its host works with. */
 public record GroupControl(

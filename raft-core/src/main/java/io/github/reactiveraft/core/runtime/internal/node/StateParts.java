@@ -7,12 +7,8 @@ import io.github.reactiveraft.api.model.SnapshotMeta;
 import io.github.reactiveraft.core.replicated.Applied;
 import io.github.reactiveraft.core.replicated.Replica;
 import io.github.reactiveraft.core.runtime.internal.admin.Erasures;
-import io.github.reactiveraft.core.runtime.internal.client.ChangeRing;
-import io.github.reactiveraft.core.runtime.internal.client.ChangeTopics;
 import io.github.reactiveraft.core.runtime.internal.client.ClientFrontend;
-import io.github.reactiveraft.core.runtime.internal.client.ExecutionStage;
-import io.github.reactiveraft.core.runtime.internal.client.LocalWatches;
-import io.github.reactiveraft.core.runtime.internal.client.WatchRegistry;
+import io.github.reactiveraft.core.runtime.internal.execution.ExecutionStage;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.loop.RaftLoop;
 import io.github.reactiveraft.core.runtime.internal.loop.StatusPublisher;
@@ -26,6 +22,10 @@ import io.github.reactiveraft.core.runtime.internal.state.SnapshotDigests;
 import io.github.reactiveraft.core.runtime.internal.state.SnapshotRequests;
 import io.github.reactiveraft.core.runtime.internal.state.SnapshotTaker;
 import io.github.reactiveraft.core.runtime.internal.state.StateDigests;
+import io.github.reactiveraft.core.runtime.internal.watch.ChangeRing;
+import io.github.reactiveraft.core.runtime.internal.watch.ChangeTopics;
+import io.github.reactiveraft.core.runtime.internal.watch.LocalWatches;
+import io.github.reactiveraft.core.runtime.internal.watch.WatchRegistry;
 import reactor.core.publisher.Mono;
 
 /**

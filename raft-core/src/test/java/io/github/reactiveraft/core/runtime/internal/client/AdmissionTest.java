@@ -18,6 +18,7 @@ import io.github.reactiveraft.api.model.RaftResponse.Forwarded.Outcome;
 import io.github.reactiveraft.api.model.Ticket;
 import io.github.reactiveraft.core.runtime.Adder;
 import io.github.reactiveraft.core.runtime.Words;
+import io.github.reactiveraft.core.runtime.internal.forwarding.ForwardedAnswers;
 import io.github.reactiveraft.core.runtime.internal.group.ProcessHeap;
 import java.lang.reflect.Proxy;
 import java.util.Optional;

@@ -10,6 +10,7 @@ import io.github.reactiveraft.api.RaftException.Unavailable;
 import io.github.reactiveraft.api.ReadMode;
 import io.github.reactiveraft.api.SessionPolicy;
 import io.github.reactiveraft.core.runtime.Words;
+import io.github.reactiveraft.core.runtime.internal.forwarding.ForwardedAnswers;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -11,6 +11,7 @@ import io.github.reactiveraft.api.model.Ticket;
 import io.github.reactiveraft.api.spi.BatchItem;
 import io.github.reactiveraft.api.spi.BatchOutcome;
 import io.github.reactiveraft.core.runtime.Adder;
+import io.github.reactiveraft.core.runtime.internal.proposal.PendingTickets;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;

@@ -23,6 +23,7 @@ import io.github.reactiveraft.api.model.RaftResponse.Forwarded.Outcome;
 import io.github.reactiveraft.core.runtime.Adder;
 import io.github.reactiveraft.core.runtime.ScriptedPeer;
 import io.github.reactiveraft.core.runtime.Words;
+import io.github.reactiveraft.core.runtime.internal.forwarding.ForwardedAnswers;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

@@ -26,6 +26,7 @@ import io.github.reactiveraft.core.runtime.Bench;
 import io.github.reactiveraft.core.runtime.LabLoop;
 import io.github.reactiveraft.core.runtime.ScriptedPeer;
 import io.github.reactiveraft.core.runtime.Words;
+import io.github.reactiveraft.core.runtime.internal.forwarding.ForwardedAnswers;
 import io.github.reactiveraft.core.runtime.internal.loop.StatusPublisher;
 import java.util.ArrayList;
 import java.util.List;

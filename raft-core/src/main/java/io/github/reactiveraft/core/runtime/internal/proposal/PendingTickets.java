@@ -1,0 +1,197 @@
+package io.github.reactiveraft.core.runtime.internal.proposal;
+
+import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.model.Bytes;
+import io.github.reactiveraft.api.model.PeerMessage;
+import io.github.reactiveraft.api.model.Proposal;
+import io.github.reactiveraft.api.model.RaftResponse;
+import io.github.reactiveraft.api.model.Ticket;
+import io.github.reactiveraft.core.replicated.Applied;
+import io.github.reactiveraft.core.runtime.internal.peer.MessageType;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The commands of other processes that this leader is working on, by their tickets. A repetition gets the outcome of
+ * the pending command, and no entry of its own. One that is missed here is logged, and the replicas recognise it. On
+ * the loop only.
+ */
+public final class PendingTickets<R> {
+
+    private static final int TICKET_BYTES = 2 * Long.BYTES;
+
+    /** By the lowest ticket of each, so that a batch costs one element. Bounded by the admission. */
+    private final TreeMap<TicketKey, Request<R>> requests = new TreeMap<>();
+
+    private final Consumer<PendingEntries<R>> queue;
+
+    private record Repetition<R>(int position, PendingEntries<R> pending) {}
+
+    /** @param queue takes a repetition back if the first request is withdrawn */
+    PendingTickets(Consumer<PendingEntries<R>> queue) {
+        this.queue = queue;
+    }
+
+    public static PeerMessage question(Ticket ticket) {
+        return MessageType.IS_PENDING.message(Bytes.of(ByteBuffer.allocate(TICKET_BYTES)
+                .putLong(ticket.session())
+                .putLong(ticket.sequence())
+                .array()));
+    }
+
+    /** Answers a {@link #question}: with one byte if the ticket is pending, else with none. */
+    Bytes answer(Bytes question) {
+        ByteBuffer in = question.buffer();
+        TicketKey key = in.remaining() < TICKET_BYTES ? new TicketKey(0, 0) : new TicketKey(in.getLong(), in.getLong());
+        Request<R> request = candidate(key);
+        return request != null && request.positionOf(key) >= 0 ? Bytes.of(new byte[] {1}) : Bytes.empty();
+    }
+
+    public static boolean isYes(RaftResponse response) {
+        return response instanceof RaftResponse.Forwarded answer
+                && answer.outcome() == RaftResponse.Forwarded.Outcome.DONE
+                && answer.payload().length() > 0;
+    }
+
+    /** What is to be proposed for a request whose commands have tickets; null if it is a repetition. */
+    @Nullable
+    PendingEntries<R> admit(PendingEntries<R> pending) {
+        Request<R> request = new Request<>(this, pending);
+        Request<R> earlier = candidate(request.highest);
+        if (earlier != null && earlier.highest.compareTo(request.lowest) >= 0) {
+            for (Proposal command : request.commands) {
+                int position = earlier.positionOf(TicketKey.of(command));
+                if (position >= 0) {
+                    earlier.join(position, pending);
+                    return null;
+                }
+            }
+        }
+        requests.put(request.lowest, request);
+        return request;
+    }
+
+    private @Nullable Request<R> candidate(TicketKey key) {
+        Map.Entry<TicketKey, Request<R>> below = requests.floorEntry(key);
+        return below == null ? null : below.getValue();
+    }
+
+    /** Stands for a request in the queue, and tells its repetitions what it is told. */
+    private static final class Request<R> extends PendingEntries<R> {
+        private final PendingTickets<R> tickets;
+        private final PendingEntries<R> first;
+        private final List<Proposal> commands;
+        private final BitSet answered = new BitSet();
+        private final List<Repetition<R>> repetitions = new ArrayList<>();
+        private TicketKey lowest;
+        private TicketKey highest;
+
+        Request(PendingTickets<R> tickets, PendingEntries<R> first) {
+            this.tickets = tickets;
+            this.first = first;
+            this.commands = new ArrayList<>(first.count());
+            first.addTo(commands);
+            lowest = TicketKey.of(commands.get(0));
+            highest = lowest;
+            for (Proposal command : commands) {
+                TicketKey key = TicketKey.of(command);
+                lowest = key.compareTo(lowest) < 0 ? key : lowest;
+                highest = key.compareTo(highest) > 0 ? key : highest;
+            }
+        }
+
+        /** Negative unless one of its unanswered commands has this ticket. */
+        int positionOf(TicketKey key) {
+            if (key.compareTo(lowest) < 0 || key.compareTo(highest) > 0) {
+                return -1;
+            }
+            for (int i = answered.nextClearBit(0); i < commands.size(); i = answered.nextClearBit(i + 1)) {
+                if (key.equals(TicketKey.of(commands.get(i)))) {
+                    return i;
+                }
+            }
+            return -1;
+        }
+
+        void join(int position, PendingEntries<R> repetition) {
+            if (repetition instanceof PendingBatch<R> batch && batch.count() > 1) {
+                batch.split();
+            } else {
+                repetitions.add(new Repetition<>(position, repetition));
+            }
+        }
+
+        @Override
+        public int count() {
+            return first.count();
+        }
+
+        @Override
+        public int byteCount() {
+            return first.byteCount();
+        }
+
+        @Override
+        public void addTo(List<Proposal> proposals) {
+            first.addTo(proposals);
+        }
+
+        @Override
+        public boolean taken() {
+            boolean isTaken = first.taken();
+            if (!isTaken) {
+                end(tickets.queue);
+            }
+            return isTaken;
+        }
+
+        @Override
+        public void applied(long index, Applied<R> applied) {
+            List<PendingEntries<R>> others = settle(answered.nextClearBit(0));
+            first.applied(index, applied);
+            others.forEach(repetition -> repetition.applied(index, applied));
+        }
+
+        @Override
+        public void rejected(int position, RaftException cause) {
+            List<PendingEntries<R>> others = settle(position);
+            first.rejected(position, cause);
+            others.forEach(repetition -> repetition.failed(cause));
+        }
+
+        @Override
+        public void failed(RaftException cause) {
+            end(repetition -> repetition.failed(cause));
+            first.failed(cause);
+        }
+
+        /** Marks one command as answered, and returns its repetitions. */
+        private List<PendingEntries<R>> settle(int position) {
+            answered.set(position);
+            if (answered.nextClearBit(0) == commands.size()) {
+                tickets.requests.remove(lowest, this);
+            }
+            if (repetitions.isEmpty()) {
+                return List.of();
+            }
+            List<PendingEntries<R>> due = repetitions.stream()
+                    .filter(one -> one.position() == position)
+                    .map(Repetition::pending)
+                    .toList();
+            repetitions.removeIf(one -> one.position() == position);
+            return due;
+        }
+
+        private void end(Consumer<PendingEntries<R>> ofRepetition) {
+            tickets.requests.remove(lowest, this);
+            repetitions.forEach(one -> ofRepetition.accept(one.pending()));
+            repetitions.clear();
+        }
+    }
+}

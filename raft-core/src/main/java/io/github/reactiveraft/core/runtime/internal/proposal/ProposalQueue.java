@@ -1,0 +1,362 @@
+package io.github.reactiveraft.core.runtime.internal.proposal;
+
+import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.RaftLimits;
+import io.github.reactiveraft.api.model.Bytes;
+import io.github.reactiveraft.api.model.Proposal;
+import io.github.reactiveraft.core.protocol.Effect.Accepted;
+import io.github.reactiveraft.core.protocol.Event.Proposed;
+import io.github.reactiveraft.core.replicated.Applied;
+import io.github.reactiveraft.core.runtime.internal.loop.RaftLoop;
+import io.github.reactiveraft.core.runtime.internal.loop.StatusPublisher;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import java.util.function.IntFunction;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Mono;
+import reactor.core.publisher.MonoSink;
+import reactor.util.concurrent.Queues;
+
+/**
+ * Proposes commands and sessions to the core, in batches, and answers each when its entry is applied. What has queued
+ * up when the loop gets here becomes one batch.
+ */
+public final class ProposalQueue<R> {
+
+    private final RaftLoop loop;
+    private final NodeId self;
+    private final RaftLimits limits;
+    private final LongSupplier logTime;
+    /** Bounded by the admission of requests, which counts each one until its {@code end} is called. */
+    private final Queue<PendingEntries<R>> arriving =
+            Queues.<PendingEntries<R>>unboundedMultiproducer().get();
+
+    /** What has arrived, without repetitions. */
+    private final Queue<PendingEntries<R>> queue = new ArrayDeque<>();
+
+    private final PendingTickets<R> tickets = new PendingTickets<>(this::enqueue);
+    private final AtomicBoolean isScheduled = new AtomicBoolean();
+    private final Deque<PendingEntries<R>> placed = new ArrayDeque<>();
+    private List<PendingEntries<R>> offered = List.of();
+    private @Nullable RaftException closed;
+    private @Nullable Stage stage;
+    private volatile long lastApplied;
+
+    /** Takes the requests from the queue, and offers other entries in their place. On the loop. */
+    public interface Stage {
+
+        /** There may be requests, or the role has changed. */
+        void wake();
+
+        /** Fails the commands that it has taken and not offered. */
+        void close(RaftException cause);
+    }
+
+    /** @param logTime supplies the log's time, if this node leads */
+    public ProposalQueue(RaftLoop loop, NodeId self, RaftLimits limits, LongSupplier logTime) {
+        this.loop = loop;
+        this.self = self;
+        this.limits = limits;
+        this.logTime = logTime;
+    }
+
+    /**
+     * Proposes a command on subscription, which may happen on any thread; signals on the loop.
+     *
+     * @param claim called once, right before the command is proposed; false withdraws it, and the result is then empty
+     * @param end called once, when nothing of the command waits here any more, even if its subscriber has left
+     */
+    public Mono<R> submit(Proposal command, BooleanSupplier claim, Runnable end) {
+        return Mono.create(sink -> enqueue(new Pending<>(command, claim, ProposalQueue::result, sink, end)));
+    }
+
+    /**
+     * Proposes a command of another process likewise. If its ticket is pending, it gets the outcome of that command.
+     *
+     * @param admit takes the size on subscription; throws, or returns what to call at the end
+     */
+    public Mono<R> submit(Proposal command, IntFunction<Runnable> admit) {
+        return Mono.create(sink -> {
+            Pending<R, R> pending =
+                    new Pending<>(command, () -> true, ProposalQueue::result, sink, admit.apply(command.entryBytes()));
+            pending.isRepeatable = command.session() != 0;
+            enqueue(pending);
+        });
+    }
+
+    /** Answers a member that asks whether its command is pending here; from any thread. */
+    public Mono<Bytes> answerIsPending(Bytes question) {
+        return loop.call(() -> {
+            collect();
+            return tickets.answer(question);
+        });
+    }
+
+    /**
+     * Proposes an entry that is no command likewise, and returns its index. It counts even if nobody waits any more.
+     */
+    public Mono<Long> append(Proposal entry, Runnable end) {
+        return Mono.create(sink -> enqueue(new Pending<>(entry, () -> true, (index, applied) -> index, sink, end)));
+    }
+
+    /** Proposes a session likewise, and returns its number. */
+    public Mono<Long> openSession(Proposal entry, Runnable end) {
+        return Mono.create(
+                sink -> enqueue(new Pending<>(entry, () -> true, (index, applied) -> applied.session(), sink, end)));
+    }
+
+    /** Queues a request; from any thread. */
+    void enqueue(PendingEntries<R> pending) {
+        arriving.add(pending);
+        if (isScheduled.compareAndSet(false, true)) {
+            loop.execute(this::offerAll);
+        }
+    }
+
+    /** Lets a stage take the requests from now on. */
+    public void passThrough(Stage next) {
+        stage = next;
+    }
+
+    public boolean isEmpty() {
+        return queue.isEmpty() && arriving.isEmpty();
+    }
+
+    public long logTime() {
+        return logTime.getAsLong();
+    }
+
+    private void offerAll() {
+        isScheduled.set(false);
+        if (stage != null && closed == null) {
+            collect();
+            stage.wake();
+            return;
+        }
+        int maxBytes = limits.batchBytes();
+        for (List<PendingEntries<R>> batch = take(maxBytes); !batch.isEmpty(); batch = take(maxBytes)) {
+            offerBatch(batch);
+        }
+    }
+
+    /**
+     * Gives these to the core at once, so that all or none of them get consecutive places in the log.
+     *
+     * @param writeBytes they are given in pieces of about this size, so that none looks like a stall of a narrow disk
+     */
+    public void offer(List<PendingEntries<R>> requests, long writeBytes) {
+        Queue<PendingEntries<R>> rest = new ArrayDeque<>(requests);
+        while (!rest.isEmpty()) {
+            offerBatch(take(rest, Math.min(writeBytes, limits.batchBytes())));
+        }
+    }
+
+    private void offerBatch(List<PendingEntries<R>> batch) {
+        if (closed != null) {
+            fail(batch, StatusPublisher.ended(closed));
+            return;
+        }
+        offered = batch;
+        List<Proposal> proposals = new ArrayList<>(batch.size());
+        for (PendingEntries<R> pending : batch) {
+            pending.addTo(proposals);
+        }
+        loop.step(new Proposed(proposals, logTime()));
+    }
+
+    /** The next batch of requests, without those that are withdrawn. */
+    public List<PendingEntries<R>> take(long maxBytes) {
+        collect();
+        return take(queue, maxBytes);
+    }
+
+    private void collect() {
+        for (PendingEntries<R> next = arriving.poll(); next != null; next = arriving.poll()) {
+            PendingEntries<R> admitted = next.isRepeatable ? tickets.admit(next) : next;
+            if (admitted != null) {
+                queue.add(admitted);
+            }
+        }
+    }
+
+    private List<PendingEntries<R>> take(Queue<PendingEntries<R>> from, long maxBytes) {
+        List<PendingEntries<R>> batch = new ArrayList<>();
+        int count = 0;
+        int bytes = 0;
+        for (PendingEntries<R> next = from.peek(); next != null; next = from.peek()) {
+            if (count > 0 && (count + next.count() > limits.batchEntryCount() || bytes >= maxBytes)) {
+                break;
+            }
+            from.poll();
+            if (next.taken()) {
+                batch.add(next);
+                count += next.count();
+                bytes += next.byteCount();
+            }
+        }
+        return batch;
+    }
+
+    /** The core took the batch: now each request waits for its index. */
+    public void accepted(Accepted effect) {
+        long index = effect.firstIndex();
+        for (PendingEntries<R> pending : offered) {
+            pending.nextIndex = index;
+            index += pending.count();
+            pending.lastIndex = index - 1;
+            placed.add(pending);
+        }
+        offered = List.of();
+    }
+
+    /** This node does not lead. */
+    public void notAccepted() {
+        fail(offered, StatusPublisher.notLeading(loop.view()));
+        offered = List.of();
+    }
+
+    /** Answers the request that waits for this entry, if there is one. */
+    public void applied(long index, Applied<R> applied) {
+        lastApplied = index;
+        PendingEntries<R> head = placed.peek();
+        if (head != null && head.nextIndex == index) {
+            if (head.nextIndex++ == head.lastIndex) {
+                placed.remove();
+            }
+            head.applied(index, applied);
+        }
+    }
+
+    /** Only the next leader will learn what became of the placed requests. */
+    public void leadershipLost() {
+        List<PendingEntries<R>> lost = List.copyOf(placed);
+        placed.clear();
+        fail(
+                lost,
+                new RaftException.OutcomeUnknown(
+                        self + " lost its leadership before the command was applied: it may still be", null));
+        if (stage != null) {
+            stage.wake();
+        }
+    }
+
+    /** Fails all requests, now and from now on. */
+    public void close(RaftException cause) {
+        closed = cause;
+        fail(offered, cause);
+        offered = List.of();
+        leadershipLost();
+        if (stage != null) {
+            stage.close(StatusPublisher.ended(cause));
+        }
+        offerAll();
+    }
+
+    /** At least the index of each proposal that has its result; from any thread. */
+    public long lastApplied() {
+        return lastApplied;
+    }
+
+    private void fail(List<PendingEntries<R>> batch, RaftException cause) {
+        batch.forEach(pending -> pending.failed(cause));
+    }
+
+    /** The result of a command, or the reason why there is none. */
+    static <R> R result(long index, Applied<R> applied) {
+        R result = applied.result();
+        if (result != null) {
+            return result;
+        }
+        throw switch (applied.kind()) {
+            case EXECUTED ->
+                new RaftException.ResultLost(
+                        "Done, but the state machine answered with null: let it answer with a value", null);
+            case REPEATED ->
+                new RaftException.ResultLost("Done, but the result had no encoding and is not known any more", null);
+            case EXPIRED ->
+                new RaftException.SessionExpired(
+                        "The command's session has ended: it was not executed now, open another session");
+            case FORGOTTEN, NOTHING, OPENED ->
+                new RaftException.OutcomeUnknown(
+                        "The command's client has said before that it needs no outcome of it any more", null);
+        };
+    }
+
+    /** Turns an applied entry into the answer, or throws a {@link RaftException} as the answer. */
+    interface Answer<R, T> {
+
+        T of(long index, Applied<R> applied);
+    }
+
+    /** A request for one entry. */
+    static final class Pending<R, T> extends PendingEntries<R> {
+
+        private final Proposal proposal;
+        private final BooleanSupplier claim;
+        private final Answer<R, T> answer;
+        private final MonoSink<T> sink;
+        private final Runnable end;
+
+        Pending(Proposal proposal, BooleanSupplier claim, Answer<R, T> answer, MonoSink<T> sink, Runnable end) {
+            this.proposal = proposal;
+            this.claim = claim;
+            this.answer = answer;
+            this.sink = sink;
+            this.end = end;
+            sink.onCancel(this);
+        }
+
+        @Override
+        public int count() {
+            return 1;
+        }
+
+        @Override
+        public int byteCount() {
+            return proposal.entryBytes();
+        }
+
+        @Override
+        public void addTo(List<Proposal> proposals) {
+            proposals.add(proposal);
+        }
+
+        @Override
+        public boolean taken() {
+            boolean isTaken = !isDisposed() && claim.getAsBoolean();
+            if (!isTaken) {
+                end.run();
+                sink.success();
+            }
+            return isTaken;
+        }
+
+        @Override
+        public void applied(long index, Applied<R> applied) {
+            T value;
+            try {
+                value = answer.of(index, applied);
+            } catch (RaftException refused) {
+                failed(refused);
+                return;
+            }
+            end.run();
+            sink.success(value);
+        }
+
+        @Override
+        public void failed(RaftException cause) {
+            end.run();
+            if (!isDisposed()) {
+                sink.error(cause);
+            }
+        }
+    }
+}

@@ -1,0 +1,17 @@
+package io.github.reactiveraft.core.runtime.internal.proposal;
+
+import io.github.reactiveraft.api.model.Proposal;
+import io.github.reactiveraft.api.model.Ticket;
+
+/** What all copies of a command have in common. */
+public record TicketKey(long session, long sequence) implements Comparable<TicketKey> {
+
+    public static TicketKey of(Proposal command) {
+        return new TicketKey(command.session(), Ticket.sequence(command.sequence()));
+    }
+
+    @Override
+    public int compareTo(TicketKey other) {
+        return session == other.session ? Long.compare(sequence, other.sequence) : Long.compare(session, other.session);
+    }
+}
