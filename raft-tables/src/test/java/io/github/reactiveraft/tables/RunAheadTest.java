@@ -1,5 +1,7 @@
 package io.github.reactiveraft.tables;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import io.github.reactiveraft.api.RaftException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.reactiveraft.api.HeapBudget;
@@ -28,7 +30,12 @@ class RunAheadTest {
                 .command(
                         Append.class,
                         (append, tx) -> tx.put(TEXTS, 0, tx.get(TEXTS, 0).orElse("") + append.text())
-                                .length());
+                                .length())
+                .validate(Append.class, append -> {
+                    if (append.text().isEmpty()) {
+                        throw new IllegalArgumentException("There is nothing to append");
+                    }
+                });
     }
 
     @ParameterizedTest(name = "on disk: {0}")
@@ -50,6 +57,21 @@ class RunAheadTest {
         member.install(inFlight.get(1));
         member.install(member.machine.commandCodec().decode(third));
         assertThat(member.rows(TEXTS)).contains("'abc'");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{\"Append\":{\"text\":\"\"}}", "{\"Append\":{\"text\":1}}", "{\"Unknown\":{}}", "{"})
+    void rejectedCommandLeavesNoTraceInItsBatch(String invalid) {
+        LeaderExecution.Batch batch = member.begin(false);
+
+        ByteBuffer first = batch.execute(bytes(append("a")), member.placeAfter(0));
+        assertThatThrownBy(() -> batch.execute(bytes(ServiceMessage.of(invalid)), member.placeAfter(1)))
+                .isInstanceOf(RaftException.Rejected.class);
+        ByteBuffer second = batch.execute(bytes(append("b")), member.placeAfter(1));
+
+        member.install(member.machine.commandCodec().decode(first));
+        member.install(member.machine.commandCodec().decode(second));
+        assertThat(member.rows(TEXTS)).contains("'ab'");
     }
 
     @Test

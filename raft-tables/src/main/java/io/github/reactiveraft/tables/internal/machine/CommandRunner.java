@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /** Makes one entry on the leader: first what is due by its time, and then its command, each as a transaction. */
 final class CommandRunner {
 
-    private static final Map<String, Signature> OF_LEADER = signatures(
+    static final Map<String, Signature> OF_LEADER = signatures(
             BuiltIn.Tick.class,
             BuiltIn.SetSchema.class,
             BuiltIn.Compacted.class,
@@ -65,28 +65,11 @@ final class CommandRunner {
                 .collect(Collectors.toUnmodifiableMap(Signature::name, signature -> signature));
     }
 
-    /** Returns the outcome. It throws {@link RaftException.Rejected} only before it has changed the draft. */
-    JsonMessage execute(byte[] message) {
-        KeyedCommand keyed;
-        String name;
-        Object builtIn;
-        try {
-            keyed = KeyedCommand.read(message);
-            name = Json.tagOf(keyed.command());
-            CommandCheck.requireAuthorizedSpelling(name, message);
-            Signature signature = OF_LEADER.getOrDefault(name, OF_OPERATORS.get(name));
-            builtIn = signature == null ? null : signature.read(keyed.command(), Scope.LENIENT);
-        } catch (InvalidValueException malformed) {
-            throw new RaftException.Rejected(String.valueOf(malformed.getMessage()), malformed);
-        }
-        int needed = versionOf(name, builtIn, keyed.options());
-        if (draft.version < needed) {
-            throw Outcomes.belowLevel(needed);
-        }
-        boolean isBusy = state.binding().schema().revision() == 0 || state.isMigratingAll();
-        if (builtIn == null && keyed.key() == null && !isBusy) {
-            handlers.validate(name, message);
-        }
+    /** Returns the outcome, which is logged whatever it is. */
+    JsonMessage execute(CheckedCommand command) {
+        KeyedCommand keyed = command.keyed();
+        String name = command.name();
+        Object builtIn = command.builtIn();
         prepare();
         Holds holds = new Holds(draft);
         if (builtIn instanceof BuiltIn.Release release) {
@@ -97,7 +80,7 @@ final class CommandRunner {
             maintain(builtIn);
             return HandlerRunner.NO_RESULT;
         }
-        if (isBusy) {
+        if (command.isBusy()) {
             return Outcomes.BUSY;
         }
         timers.runDue();
@@ -108,19 +91,6 @@ final class CommandRunner {
         return key == null
                 ? run(name, keyed.command())
                 : new KeyedRun(draft, handlers, key, keyed.options(), keyed.command()).outcome();
-    }
-
-    private static int versionOf(String name, @Nullable Object builtIn, KeyOptions options) {
-        if (options.overtakes()) {
-            return LibraryFeature.WIDE_DELIVERY_WINDOW.version();
-        } else if (options.keepsOneKey()) {
-            return LibraryFeature.FORMER_KEYS_ARE_ONLY_READ.version();
-        } else if (builtIn instanceof Import) {
-            return LibraryFeature.IMPORT_OF_ROWS.version();
-        }
-        return builtIn instanceof BuiltIn.Drop
-                ? LibraryFeature.SUSPENSION_AFTER_ROLLBACK.version()
-                : ClientCommands.versionOf(name);
     }
 
     private JsonMessage operate(Object command, Holds holds) {

@@ -155,23 +155,6 @@ final class HandlerRunner {
         };
     }
 
-    /** Runs the constructors and validators of a command, before anything is changed. Throws its rejection. */
-    void validate(String command, byte[] json) {
-        try {
-            watch.run(
-                    "validation of the command " + command,
-                    json,
-                    draft.context::endBatch,
-                    () -> new CommandCheck(state.binding(), true).read(json));
-        } catch (RaftException.Rejected rejected) {
-            throw rejected;
-        } catch (HandlerWatch.OverdueException overdue) {
-            throw new RaftException.Rejected(String.valueOf(overdue.getMessage()), null);
-        } catch (Throwable thrown) {
-            throw new RaftException.Rejected("The command is not valid: " + FailureLog.describe(thrown), thrown);
-        }
-    }
-
     /** Like {@link #attempt}, for a client's command, of which only a failure is logged. */
     Ended attemptForCaller(String command, byte[] input, Supplier<Ended> work) {
         Ended ended = attempt("command " + command, input, work);

@@ -209,9 +209,10 @@ final class ServiceExecution implements LeaderExecution, RoomCheck {
 
         @Override
         public List<ByteBuffer> executeInParts(ByteBuffer command, Context context) {
+            CheckedCommand checked = CheckedCommand.of(bytesOf(command), drafted, inForce, runs, context::endBatch);
             Draft draft = new Draft(drafted, context, capacity, inForce);
             HandlerRunner handlers = new HandlerRunner(draft, runs, failures, inspector);
-            return draft.finish(new CommandRunner(draft, handlers, failures).execute(bytesOf(command)));
+            return draft.finish(new CommandRunner(draft, handlers, failures).execute(checked));
         }
 
         @Override
