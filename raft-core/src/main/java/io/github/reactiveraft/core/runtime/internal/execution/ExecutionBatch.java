@@ -47,7 +47,7 @@ final class ExecutionBatch implements LeaderExecution.Context {
     record Plan(
             List<Proposal> requests,
             BitSet repeats,
-            List<Overlay.Writes> assumed,
+            List<DraftRules.Writes> assumed,
             long term,
             long lastIndex,
             Instant timestamp,
@@ -58,7 +58,16 @@ final class ExecutionBatch implements LeaderExecution.Context {
      *
      * @param writes what the entries hold; empty unless it is a command that was executed
      */
-    record Executed(List<Proposal> entries, List<ByteBuffer> writes, RaftException.@Nullable Rejected rejection) {}
+    record Executed(List<Proposal> entries, List<ByteBuffer> writes, RaftException.@Nullable Rejected rejection) {
+
+        int byteCount() {
+            int byteCount = 0;
+            for (Proposal entry : entries) {
+                byteCount += entry.entryBytes();
+            }
+            return byteCount;
+        }
+    }
 
     /** @param executed one element for each of the first requests */
     record Result(List<Executed> executed, boolean mayRunAhead) {
@@ -93,7 +102,7 @@ final class ExecutionBatch implements LeaderExecution.Context {
     }
 
     private Result assumeAndExecute() {
-        for (Overlay.Writes writes : plan.assumed()) {
+        for (DraftRules.Writes writes : plan.assumed()) {
             if (!batch.assume(writes.parts(), plan.term(), writes.index())) {
                 return Result.NOTHING;
             }
@@ -111,9 +120,7 @@ final class ExecutionBatch implements LeaderExecution.Context {
             Executed executed = execute(logged.size());
             logged.add(executed);
             index += executed.entries().size();
-            for (Proposal entry : executed.entries()) {
-                byteCount += entry.entryBytes();
-            }
+            byteCount += executed.byteCount();
         } while (logged.size() < isSkipped.length && byteCount < plan.maxBytes() && !isTimeUp());
         return logged;
     }

@@ -1,5 +1,6 @@
 package io.github.reactiveraft.core.runtime.internal.execution;
 
+import io.github.reactiveraft.core.replicated.Applied;
 import io.github.reactiveraft.api.LeaderExecution;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.Role;
@@ -30,9 +31,9 @@ import reactor.core.publisher.Mono;
 
 /**
  * Stands between the {@link ProposalQueue} and the core if the state machine has a {@link LeaderExecution}. It executes
- * one batch at a time (ADR 0058). If commits take long, it goes on before the last batch is applied, on an
- * {@link Overlay}. The state machine checks all writes when it installs them, and that is enough as long as a batch
- * builds only on entries that were appended where they were expected (ADR 0071). On the loop only.
+ * one batch at a time (ADR 0058). If commits take long, it goes on before the last batch is applied, as far as the
+ * {@link DraftRules} allow (ADR 0071). A request may be spread over several batches, so each of its commands is
+ * handled on its own. On the loop only.
  */
 public final class ExecutionStage<R> implements ProposalQueue.Stage {
 
@@ -43,14 +44,19 @@ public final class ExecutionStage<R> implements ProposalQueue.Stage {
     private final LongSupplier writeBytes;
     private final BooleanSupplier isDiskSlow;
     private final DrainLoop drain = new DrainLoop();
+    private final DraftRules rules;
+    private final RunAheadLimit limit;
 
-    /** Taken from the queue, and not proposed yet. */
-    private final Deque<ExecutionStep<R>> waiting = new ArrayDeque<>();
+    /** Taken from the queue, and not offered yet. */
+    private final Deque<Waiting<R>> waiting = new ArrayDeque<>();
 
-    private final Overlay overlay = new Overlay();
-    private final BatchesInFlight inFlight;
+    /** The draft of the last batch, for as long as the next one can continue it. Null while a batch runs. */
+    private LeaderExecution.@Nullable Batch draft;
 
     private long appliedTerm;
+
+    /** The entry at one position of a request. */
+    private record Waiting<R>(PendingEntries<R> request, int position, Proposal asked) {}
 
     /**
      * @param writeBytes how much the disk takes in one write
@@ -66,7 +72,8 @@ public final class ExecutionStage<R> implements ProposalQueue.Stage {
             LongSupplier roundTrip) {
         this.writeBytes = writeBytes;
         this.isDiskSlow = isDiskSlow;
-        this.inFlight = new BatchesInFlight(group, overlay, roundTrip, this::wake);
+        this.rules = new DraftRules(group.limits().windowBytes());
+        this.limit = new RunAheadLimit(group, roundTrip);
         this.group = group;
         this.loop = loop;
         this.replica = replica;
@@ -102,7 +109,9 @@ public final class ExecutionStage<R> implements ProposalQueue.Stage {
     private boolean hasWork() {
         boolean isReady =
                 loop.view().role() != Role.LEADER || appliedTerm == loop.view().term();
-        return isReady && !(waiting.isEmpty() && queue.isEmpty()) && inFlight.allowsNextBatch();
+        return isReady
+                && !(waiting.isEmpty() && queue.isEmpty())
+                && (rules.isIdle() || (rules.mayRunAhead() && limit.isDue(rules.inFlightBytes(), this::wake)));
     }
 
     /** Null if there is nothing to execute. */
@@ -111,32 +120,14 @@ public final class ExecutionStage<R> implements ProposalQueue.Stage {
             return null;
         }
         if (waiting.isEmpty()) {
-            queue.take(batchBytes()).forEach(pending -> ExecutionStep.addAll(pending, inFlight, waiting));
+            queue.take(batchBytes()).forEach(this::addWaiting);
         }
-        RaftView view = loop.view();
-        if (view.role() != Role.LEADER
+        if (loop.view().role() != Role.LEADER
                 || replica.commandVersion() < replica.execution().orElseThrow().commandVersion()) {
-            proposeUnchanged();
+            offerUnchanged();
             return null;
         }
-        waiting.removeIf(ExecutionStep::hasRequestFailed);
-        List<Proposal> requests = waiting.stream().map(ExecutionStep::asked).toList();
-        if (requests.isEmpty()) {
-            return null;
-        }
-        LeaderExecution.Batch draft = overlay.takeDraft();
-        if (draft == null) {
-            group.heap().holdAtMost(overlay.inFlightBytes());
-        }
-        ExecutionBatch.Plan plan = new ExecutionBatch.Plan(
-                requests,
-                overlay.repeats(requests),
-                draft == null ? overlay.inFlight() : List.of(),
-                view.term(),
-                view.log().lastIndex(),
-                Instant.ofEpochMilli(queue.logTime()),
-                group.limits().windowBytes() - overlay.inFlightBytes());
-        return execute(plan, draft);
+        return waiting.isEmpty() ? null : execute();
     }
 
     /** On a slow disk no batch runs ahead, so each has to fill a write. */
@@ -146,82 +137,125 @@ public final class ExecutionStage<R> implements ProposalQueue.Stage {
                 group.limits().batchBytes(), Math.min(ofDisk, group.limits().windowBytes()));
     }
 
-    /** It stops after a switch of the command version, so that no command follows that in the log. */
-    private void proposeUnchanged() {
-        List<PendingEntries<R>> entries = new ArrayList<>();
-        while (!waiting.isEmpty() && !inFlight.hasAwaitedEntries()) {
-            ExecutionStep<R> step = waiting.remove();
-            if (!step.hasRequestFailed()) {
-                entries.add(step.as(step.asked(), step.asked().type() == EntryType.NOOP));
-            }
+    private void addWaiting(PendingEntries<R> request) {
+        List<Proposal> asked = new ArrayList<>(request.count());
+        request.addTo(asked);
+        for (int position = 0; position < asked.size(); position++) {
+            waiting.add(new Waiting<>(request, position, asked.get(position)));
         }
-        if (inFlight.hasAwaitedEntries()) {
-            overlay.drop();
+    }
+
+    /** It stops after a switch of the command version, so that no command follows that in the log. */
+    private void offerUnchanged() {
+        List<PendingEntries<R>> entries = new ArrayList<>();
+        while (!waiting.isEmpty() && rules.isIdle()) {
+            Waiting<R> next = waiting.remove();
+            boolean isBarrier = next.asked().type() == EntryType.NOOP;
+            if (isBarrier) {
+                rules.onOfferingBarrier();
+            }
+            entries.add(new LastPart(next, next.asked(), isBarrier, false));
         }
         queue.offer(entries, writeBytes.getAsLong());
     }
 
-    /** @param kept the draft of the last batch; null to begin a new one */
-    private Mono<Boolean> execute(ExecutionBatch.Plan plan, LeaderExecution.@Nullable Batch kept) {
-        long begunAt = inFlight.onExecuting();
-        AtomicReference<LeaderExecution.@Nullable Batch> draft = new AtomicReference<>(kept);
+    private Mono<Boolean> execute() {
+        rules.onBatchBegun();
+        releaseUnused();
+        LeaderExecution.Batch kept = draft;
+        draft = null;
+        if (kept == null) {
+            group.heap().holdAtMost(rules.inFlightBytes());
+        }
+        ExecutionBatch.Plan plan = plan(kept == null ? rules.inFlight() : List.of());
+        long begunAt = limit.onBatchBegun();
+        AtomicReference<LeaderExecution.@Nullable Batch> inUse = new AtomicReference<>(kept);
         return group.threads()
                 .look(() -> {
                     LeaderExecution.Batch batch =
                             kept == null ? replica.execution().orElseThrow().begin() : kept;
-                    draft.set(batch);
+                    inUse.set(batch);
                     return new ExecutionBatch(group, replica, batch, plan);
                 })
                 .flatMap(ExecutionBatch::run)
                 .flatMap(result -> inTask(() -> {
-                    propose(plan, result, begunAt);
-                    Optional.ofNullable(draft.getAndSet(null)).ifPresent(overlay::keep);
-                    inFlight.onExecuted();
+                    offer(plan, result, begunAt);
+                    draft = inUse.getAndSet(null);
+                    releaseUnused();
                     return true;
                 }))
                 .doFinally(
-                        signal -> Optional.ofNullable(draft.getAndSet(null)).ifPresent(LeaderExecution.Batch::close));
+                        signal -> Optional.ofNullable(inUse.getAndSet(null)).ifPresent(LeaderExecution.Batch::close));
     }
 
-    private void propose(ExecutionBatch.Plan plan, ExecutionBatch.Result result, long begunAt) {
+    private ExecutionBatch.Plan plan(List<DraftRules.Writes> assumed) {
+        List<Proposal> requests = waiting.stream().map(Waiting::asked).toList();
+        return new ExecutionBatch.Plan(
+                requests,
+                rules.repeats(requests),
+                assumed,
+                loop.view().term(),
+                loop.view().log().lastIndex(),
+                Instant.ofEpochMilli(queue.logTime()),
+                group.limits().windowBytes() - rules.inFlightBytes());
+    }
+
+    private void offer(ExecutionBatch.Plan plan, ExecutionBatch.Result result, long begunAt) {
         List<PendingEntries<R>> entries = new ArrayList<>(result.executed().size());
-        List<Overlay.Writes> writes = new ArrayList<>(result.executed().size());
-        ExecutionStep<R> last = null;
-        boolean mayRunAhead = result.mayRunAhead();
+        List<DraftRules.Writes> writes = new ArrayList<>(result.executed().size());
+        long bytesInFlight = rules.inFlightBytes();
+        LastPart last = null;
         // None are left if the node has stopped meanwhile.
         for (int i = 0; i < result.executed().size() && !waiting.isEmpty(); i++) {
-            ExecutionStep<R> step = waiting.remove();
+            Waiting<R> next = waiting.remove();
             ExecutionBatch.Executed executed = result.executed().get(i);
-            if (executed.rejection() == null) {
-                last = step;
-                int byteCount = step.addTo(entries, executed);
-                if (step.hasWrites()) {
-                    long index = plan.lastIndex() + entries.size();
-                    writes.add(new Overlay.Writes(executed.writes(), index, byteCount, TicketKey.of(step.asked())));
-                }
-                // It may switch the command version.
-                mayRunAhead &= step.asked().type() != EntryType.NOOP;
-            } else {
-                step.reject(executed.rejection());
+            if (executed.rejection() != null) {
+                next.request().failed(next.position(), executed.rejection());
+                continue;
+            }
+            last = addParts(next, executed, entries);
+            if (last.hasWrites) {
+                long index = plan.lastIndex() + entries.size();
+                writes.add(new DraftRules.Writes(
+                        executed.writes(), index, executed.byteCount(), TicketKey.of(next.asked())));
+                bytesInFlight += executed.byteCount();
             }
         }
         if (last != null) {
-            long byteCount =
-                    writes.stream().mapToLong(Overlay.Writes::byteCount).sum();
-            last.endBatch(inFlight.onProposed(begunAt, byteCount));
+            last.endedBatch = limit.onProposed(begunAt, bytesInFlight);
         }
         queue.offer(entries, writeBytes.getAsLong());
-        boolean isInPlace = last == null
-                || (last.lastIndex == plan.lastIndex() + entries.size()
-                        && loop.view().term() == plan.term());
-        if (mayRunAhead && isInPlace) {
-            writes.forEach(overlay::add);
-        } else {
-            overlay.drop();
+        rules.onBatchEnded(
+                new DraftRules.LogEnd(plan.term(), plan.lastIndex() + entries.size()),
+                new DraftRules.LogEnd(loop.view().term(), loop.view().log().lastIndex()),
+                result.mayRunAhead(),
+                writes);
+    }
+
+    private LastPart addParts(Waiting<R> next, ExecutionBatch.Executed executed, List<PendingEntries<R>> entries) {
+        List<Proposal> parts = executed.entries();
+        for (int i = 0; i < parts.size() - 1; i++) {
+            entries.add(new OfferedEntry<>(parts.get(i)));
         }
-        if (overlay.inFlightBytes() >= group.limits().windowBytes()) {
-            // A large transaction must not stay on the heap a second time.
-            overlay.drop();
+        if (next.asked().type() == EntryType.NOOP) {
+            rules.onOfferingBarrier();
+        } else {
+            rules.onOffering();
+        }
+        LastPart last = new LastPart(
+                next, parts.get(parts.size() - 1), true, !executed.writes().isEmpty());
+        entries.add(last);
+        return last;
+    }
+
+    /** Closes the draft, and gives its memory back, as soon as the rules have no use for it. */
+    private void releaseUnused() {
+        if (draft != null && !rules.hasDraft()) {
+            draft.close();
+            draft = null;
+        }
+        if (rules.isIdle()) {
+            group.heap().release();
         }
     }
 
@@ -232,9 +266,59 @@ public final class ExecutionStage<R> implements ProposalQueue.Stage {
 
     @Override
     public void close(RaftException cause) {
-        overlay.drop();
-        while (!waiting.isEmpty()) {
-            waiting.remove().failRequest(cause);
+        for (Waiting<R> next = waiting.poll(); next != null; next = waiting.poll()) {
+            next.request().failed(next.position(), cause);
+        }
+    }
+
+    /** The last entry that is logged for a command. It passes its outcome on to the rules and to that command. */
+    private final class LastPart extends OfferedEntry<R> {
+
+        private final Waiting<R> command;
+        private final boolean isAwaited;
+        private final boolean hasWrites;
+
+        /** Null unless it is the last entry of its batch. */
+        private RunAheadLimit.@Nullable Proposed endedBatch;
+
+        LastPart(Waiting<R> command, Proposal entry, boolean isAwaited, boolean hasWrites) {
+            super(entry);
+            this.command = command;
+            this.isAwaited = isAwaited;
+            this.hasWrites = hasWrites;
+        }
+
+        @Override
+        public void applied(int position, long index, Applied<R> applied) {
+            if (endedBatch != null) {
+                limit.onApplied(endedBatch);
+            }
+            if (isAwaited) {
+                rules.onApplied(index, hasWrites && applied.kind() != Applied.Kind.EXECUTED);
+            }
+            command.request().applied(command.position(), index, applied);
+            onAnswered();
+        }
+
+        @Override
+        public void failed(int position, RaftException cause) {
+            if (endedBatch != null) {
+                limit.onFailed();
+            }
+            if (isAwaited) {
+                rules.onFailed();
+            }
+            command.request().failed(command.position(), cause);
+            onAnswered();
+        }
+
+        private void onAnswered() {
+            if (isAwaited) {
+                releaseUnused();
+                if (endedBatch != null || rules.isIdle()) {
+                    wake();
+                }
+            }
         }
     }
 }

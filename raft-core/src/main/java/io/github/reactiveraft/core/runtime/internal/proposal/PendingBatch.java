@@ -21,7 +21,6 @@ final class PendingBatch<R> extends PendingEntries<R> {
     /** The index in {@link #outcomes} of each proposal. */
     private final int[] slots;
 
-    private int next;
     private int answeredCount;
 
     /**
@@ -80,50 +79,32 @@ final class PendingBatch<R> extends PendingEntries<R> {
     }
 
     @Override
-    public void applied(long index, Applied<R> applied) {
-        while (outcomes[next] != null) {
-            next++;
-        }
+    public void applied(int position, long index, Applied<R> applied) {
+        BatchOutcome outcome;
         try {
-            outcomes[next] = new BatchOutcome.Done(encoder.apply(ProposalQueue.result(index, applied)));
+            outcome = new BatchOutcome.Done(encoder.apply(EntryOutcomes.result(applied)));
         } catch (RaftException withoutResult) {
-            outcomes[next] = new BatchOutcome.Failed(withoutResult);
+            outcome = new BatchOutcome.Failed(withoutResult);
         }
-        countAnswer();
+        answer(position, outcome);
     }
 
     @Override
-    public void rejected(int position, RaftException cause) {
-        outcomes[slots[position]] = new BatchOutcome.Failed(cause);
-        countAnswer();
+    public void failed(int position, RaftException cause) {
+        answer(position, new BatchOutcome.Failed(cause));
     }
 
-    private void countAnswer() {
+    private void answer(int position, BatchOutcome outcome) {
+        outcomes[slots[position]] = outcome;
         if (++answeredCount == proposals.size()) {
-            answer();
+            end.run();
+            sink.success(List.of(outcomes));
         }
-    }
-
-    /** The commands that were applied before keep their results. */
-    @Override
-    public void failed(RaftException cause) {
-        BatchOutcome failed = new BatchOutcome.Failed(cause);
-        for (; next < outcomes.length; next++) {
-            if (outcomes[next] == null) {
-                outcomes[next] = failed;
-            }
-        }
-        answer();
     }
 
     /** Nothing was done, and the commands have to go one by one. */
     void split() {
         end.run();
         sink.success();
-    }
-
-    private void answer() {
-        end.run();
-        sink.success(List.of(outcomes));
     }
 }

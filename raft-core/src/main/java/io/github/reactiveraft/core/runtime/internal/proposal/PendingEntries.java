@@ -7,17 +7,13 @@ import java.util.List;
 import reactor.core.Disposable;
 
 /**
- * A request in the {@link ProposalQueue}, which becomes one or more consecutive entries. It is answered once: by
- * {@link #taken} if it is withdrawn, else by {@link #applied} for its last entry, or by {@link #failed}.
+ * A request in the {@link ProposalQueue}, which has one or more entries. Unless it is withdrawn, each entry gets one
+ * outcome, by {@link #applied} or {@link #failed}, in any order. A request cannot be failed as a whole, because some of
+ * its entries may be in the log while others are refused.
  */
 public abstract class PendingEntries<R> implements Disposable {
 
     private volatile boolean isCancelled;
-
-    /** The index of its next entry to be applied, and of its last one; set when the core has accepted them. */
-    long nextIndex;
-
-    public long lastIndex;
 
     /** Whether its commands come from another process, which may send their tickets again. */
     boolean isRepeatable;
@@ -31,16 +27,11 @@ public abstract class PendingEntries<R> implements Disposable {
     /** Called right before it is proposed; false if it is withdrawn. */
     public abstract boolean taken();
 
-    /** Called for each of its entries, in order. */
-    public abstract void applied(long index, Applied<R> applied);
+    /** The entry at this position of the request was applied. */
+    public abstract void applied(int position, long index, Applied<R> applied);
 
-    /** Its remaining entries have no outcome, or none that this node will see. */
-    public abstract void failed(RaftException cause);
-
-    /** The entry at this position of the request is not logged. A request of several entries overrides this. */
-    public void rejected(int position, RaftException cause) {
-        failed(cause);
-    }
+    /** The entry at this position of the request is not logged, or this node will not see its outcome. */
+    public abstract void failed(int position, RaftException cause);
 
     /** Its subscriber has cancelled. */
     @Override

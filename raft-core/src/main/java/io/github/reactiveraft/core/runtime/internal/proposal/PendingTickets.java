@@ -1,5 +1,6 @@
 package io.github.reactiveraft.core.runtime.internal.proposal;
 
+import java.util.LinkedHashMap;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.PeerMessage;
@@ -89,6 +90,10 @@ public final class PendingTickets<R> {
         private final List<Proposal> commands;
         private final BitSet answered = new BitSet();
         private final List<Repetition<R>> repetitions = new ArrayList<>();
+
+        /** Filled at the first search, because most requests overlap with no other. */
+        private final Map<TicketKey, Integer> positions = new LinkedHashMap<>();
+
         private TicketKey lowest;
         private TicketKey highest;
 
@@ -111,12 +116,13 @@ public final class PendingTickets<R> {
             if (key.compareTo(lowest) < 0 || key.compareTo(highest) > 0) {
                 return -1;
             }
-            for (int i = answered.nextClearBit(0); i < commands.size(); i = answered.nextClearBit(i + 1)) {
-                if (key.equals(TicketKey.of(commands.get(i)))) {
-                    return i;
+            if (positions.isEmpty()) {
+                for (int i = 0; i < commands.size(); i++) {
+                    positions.putIfAbsent(TicketKey.of(commands.get(i)), i);
                 }
             }
-            return -1;
+            int position = positions.getOrDefault(key, -1);
+            return position < 0 || answered.get(position) ? -1 : position;
         }
 
         void join(int position, PendingEntries<R> repetition) {
@@ -146,29 +152,24 @@ public final class PendingTickets<R> {
         public boolean taken() {
             boolean isTaken = first.taken();
             if (!isTaken) {
-                end(tickets.queue);
+                tickets.requests.remove(lowest, this);
+                repetitions.forEach(one -> tickets.queue.accept(one.pending()));
             }
             return isTaken;
         }
 
         @Override
-        public void applied(long index, Applied<R> applied) {
-            List<PendingEntries<R>> others = settle(answered.nextClearBit(0));
-            first.applied(index, applied);
-            others.forEach(repetition -> repetition.applied(index, applied));
-        }
-
-        @Override
-        public void rejected(int position, RaftException cause) {
+        public void applied(int position, long index, Applied<R> applied) {
             List<PendingEntries<R>> others = settle(position);
-            first.rejected(position, cause);
-            others.forEach(repetition -> repetition.failed(cause));
+            first.applied(position, index, applied);
+            others.forEach(repetition -> repetition.applied(0, index, applied));
         }
 
         @Override
-        public void failed(RaftException cause) {
-            end(repetition -> repetition.failed(cause));
-            first.failed(cause);
+        public void failed(int position, RaftException cause) {
+            List<PendingEntries<R>> others = settle(position);
+            first.failed(position, cause);
+            others.forEach(repetition -> repetition.failed(0, cause));
         }
 
         /** Marks one command as answered, and returns its repetitions. */
@@ -186,12 +187,6 @@ public final class PendingTickets<R> {
                     .toList();
             repetitions.removeIf(one -> one.position() == position);
             return due;
-        }
-
-        private void end(Consumer<PendingEntries<R>> ofRepetition) {
-            tickets.requests.remove(lowest, this);
-            repetitions.forEach(one -> ofRepetition.accept(one.pending()));
-            repetitions.clear();
         }
     }
 }

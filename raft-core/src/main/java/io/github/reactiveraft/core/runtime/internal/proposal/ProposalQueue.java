@@ -31,7 +31,6 @@ import reactor.util.concurrent.Queues;
 public final class ProposalQueue<R> {
 
     private final RaftLoop loop;
-    private final NodeId self;
     private final RaftLimits limits;
     private final LongSupplier logTime;
     /** Bounded by the admission of requests, which counts each one until its {@code end} is called. */
@@ -43,8 +42,7 @@ public final class ProposalQueue<R> {
 
     private final PendingTickets<R> tickets = new PendingTickets<>(this::enqueue);
     private final AtomicBoolean isScheduled = new AtomicBoolean();
-    private final Deque<PendingEntries<R>> placed = new ArrayDeque<>();
-    private List<PendingEntries<R>> offered = List.of();
+    private final EntryOutcomes<R> outcomes;
     private @Nullable RaftException closed;
     private @Nullable Stage stage;
     private volatile long lastApplied;
@@ -62,7 +60,7 @@ public final class ProposalQueue<R> {
     /** @param logTime supplies the log's time, if this node leads */
     public ProposalQueue(RaftLoop loop, NodeId self, RaftLimits limits, LongSupplier logTime) {
         this.loop = loop;
-        this.self = self;
+        this.outcomes = new EntryOutcomes<>(self);
         this.limits = limits;
         this.logTime = logTime;
     }
@@ -159,11 +157,11 @@ public final class ProposalQueue<R> {
     }
 
     private void offerBatch(List<PendingEntries<R>> batch) {
+        outcomes.onOffered(batch);
         if (closed != null) {
-            fail(batch, StatusPublisher.ended(closed));
+            outcomes.onRefused(StatusPublisher.ended(closed));
             return;
         }
-        offered = batch;
         List<Proposal> proposals = new ArrayList<>(batch.size());
         for (PendingEntries<R> pending : batch) {
             pending.addTo(proposals);
@@ -206,42 +204,23 @@ public final class ProposalQueue<R> {
 
     /** The core took the batch: now each request waits for its index. */
     public void accepted(Accepted effect) {
-        long index = effect.firstIndex();
-        for (PendingEntries<R> pending : offered) {
-            pending.nextIndex = index;
-            index += pending.count();
-            pending.lastIndex = index - 1;
-            placed.add(pending);
-        }
-        offered = List.of();
+        outcomes.onAppended(effect.firstIndex());
     }
 
-    /** This node does not lead. */
+    /** This node does not lead, or hands over its leadership. */
     public void notAccepted() {
-        fail(offered, StatusPublisher.notLeading(loop.view()));
-        offered = List.of();
+        outcomes.onRefused(StatusPublisher.notLeading(loop.view()));
     }
 
     /** Answers the request that waits for this entry, if there is one. */
     public void applied(long index, Applied<R> applied) {
         lastApplied = index;
-        PendingEntries<R> head = placed.peek();
-        if (head != null && head.nextIndex == index) {
-            if (head.nextIndex++ == head.lastIndex) {
-                placed.remove();
-            }
-            head.applied(index, applied);
-        }
+        outcomes.onApplied(index, applied);
     }
 
-    /** Only the next leader will learn what became of the placed requests. */
+    /** The role has changed. */
     public void leadershipLost() {
-        List<PendingEntries<R>> lost = List.copyOf(placed);
-        placed.clear();
-        fail(
-                lost,
-                new RaftException.OutcomeUnknown(
-                        self + " lost its leadership before the command was applied: it may still be", null));
+        outcomes.onLeadershipLost();
         if (stage != null) {
             stage.wake();
         }
@@ -250,8 +229,6 @@ public final class ProposalQueue<R> {
     /** Fails all requests, now and from now on. */
     public void close(RaftException cause) {
         closed = cause;
-        fail(offered, cause);
-        offered = List.of();
         leadershipLost();
         if (stage != null) {
             stage.close(StatusPublisher.ended(cause));
@@ -264,29 +241,8 @@ public final class ProposalQueue<R> {
         return lastApplied;
     }
 
-    private void fail(List<PendingEntries<R>> batch, RaftException cause) {
-        batch.forEach(pending -> pending.failed(cause));
-    }
-
-    /** The result of a command, or the reason why there is none. */
     static <R> R result(long index, Applied<R> applied) {
-        R result = applied.result();
-        if (result != null) {
-            return result;
-        }
-        throw switch (applied.kind()) {
-            case EXECUTED ->
-                new RaftException.ResultLost(
-                        "Done, but the state machine answered with null: let it answer with a value", null);
-            case REPEATED ->
-                new RaftException.ResultLost("Done, but the result had no encoding and is not known any more", null);
-            case EXPIRED ->
-                new RaftException.SessionExpired(
-                        "The command's session has ended: it was not executed now, open another session");
-            case FORGOTTEN, NOTHING, OPENED ->
-                new RaftException.OutcomeUnknown(
-                        "The command's client has said before that it needs no outcome of it any more", null);
-        };
+        return EntryOutcomes.result(applied);
     }
 
     /** Turns an applied entry into the answer, or throws a {@link RaftException} as the answer. */
@@ -339,12 +295,12 @@ public final class ProposalQueue<R> {
         }
 
         @Override
-        public void applied(long index, Applied<R> applied) {
+        public void applied(int position, long index, Applied<R> applied) {
             T value;
             try {
                 value = answer.of(index, applied);
             } catch (RaftException refused) {
-                failed(refused);
+                failed(position, refused);
                 return;
             }
             end.run();
@@ -352,7 +308,7 @@ public final class ProposalQueue<R> {
         }
 
         @Override
-        public void failed(RaftException cause) {
+        public void failed(int position, RaftException cause) {
             end.run();
             if (!isDisposed()) {
                 sink.error(cause);

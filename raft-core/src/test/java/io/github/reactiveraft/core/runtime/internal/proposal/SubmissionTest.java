@@ -43,7 +43,7 @@ class SubmissionTest {
     void successIsRepeatedNotDoneAgain() {
         subscribe();
         last().taken();
-        last().applied(1, Applied.executed(5L, List.of()));
+        last().applied(0, 1, Applied.executed(5L, List.of()));
 
         StepVerifier.create(command.repeat(2)).expectNext(5L, 5L, 5L).verifyComplete();
 
@@ -55,7 +55,7 @@ class SubmissionTest {
     void unknownOutcomeIsRepeatedNotTriedAgain() {
         subscribe();
         last().taken();
-        last().failed(unknown);
+        last().failed(0, unknown);
 
         StepVerifier.create(command.retry(3)).verifyErrorMatches(failure -> failure == unknown);
 
@@ -66,10 +66,10 @@ class SubmissionTest {
     void definitelyNotDoneIsTriedAnew() {
         subscribe();
         last().taken();
-        last().failed(notDone);
+        last().failed(0, notDone);
         subscribe();
         last().taken();
-        last().applied(1, Applied.executed(7L, List.of()));
+        last().applied(0, 1, Applied.executed(7L, List.of()));
 
         assertThat(attempts).hasSize(2).doesNotHaveDuplicates();
         assertThat(heard).containsExactly(notDone, 7L);
@@ -99,7 +99,7 @@ class SubmissionTest {
         subscribe();
         last().taken();
         subscribe();
-        last().applied(1, Applied.executed(9L, List.of()));
+        last().applied(0, 1, Applied.executed(9L, List.of()));
 
         assertThat(attempts).hasSize(1);
         assertThat(heard).containsExactly(9L, 9L, 9L);
@@ -114,7 +114,7 @@ class SubmissionTest {
         boolean isTaken = first.taken();
         subscribe();
         last().taken();
-        last().applied(1, Applied.executed(1L, List.of()));
+        last().applied(0, 1, Applied.executed(1L, List.of()));
 
         assertThat(isTaken).isFalse();
         assertThat(attempts).hasSize(2);
@@ -129,7 +129,7 @@ class SubmissionTest {
         one.dispose();
         one.dispose();
         boolean isTaken = last().taken();
-        last().applied(1, Applied.executed(2L, List.of()));
+        last().applied(0, 1, Applied.executed(2L, List.of()));
 
         assertThat(isTaken).isTrue();
         assertThat(heard).containsExactly(2L);
@@ -141,7 +141,7 @@ class SubmissionTest {
         last().taken();
 
         waiting.dispose();
-        last().applied(1, Applied.executed(4L, List.of()));
+        last().applied(0, 1, Applied.executed(4L, List.of()));
 
         StepVerifier.create(command).expectNext(4L).verifyComplete();
         assertThat(attempts).hasSize(1);
@@ -160,7 +160,7 @@ class SubmissionTest {
         subscribe();
         last().taken();
 
-        last().applied(1, Applied.executed(null, List.of()));
+        last().applied(0, 1, Applied.executed(null, List.of()));
         subscribe();
 
         assertThat(attempts).hasSize(1);
@@ -176,7 +176,7 @@ class SubmissionTest {
         command.subscribe(new BaseSubscriber<>() {
             @Override
             protected void hookOnSubscribe(Subscription subscription) {
-                last().failed(unknown);
+                last().failed(0, unknown);
                 heard.add("subscribed");
             }
 
@@ -216,7 +216,7 @@ class SubmissionTest {
             spinUntil(left, round);
             attempts.stream()
                     .filter(ProposalQueue.Pending::taken)
-                    .forEach(attempt -> attempt.applied(1, Applied.executed(1L, List.of())));
+                    .forEach(attempt -> attempt.applied(0, 1, Applied.executed(1L, List.of())));
             assertThat(heard).as("round %s", round).containsExactly(1L);
         }
         other.join(10_000);

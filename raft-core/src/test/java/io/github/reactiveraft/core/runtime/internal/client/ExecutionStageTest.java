@@ -1,0 +1,260 @@
+package io.github.reactiveraft.core.runtime.internal.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.reactiveraft.api.Codec;
+import io.github.reactiveraft.api.LeaderExecution;
+import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.RaftException.Closed;
+import io.github.reactiveraft.api.RaftException.NotLeader;
+import io.github.reactiveraft.api.RaftException.OutcomeUnknown;
+import io.github.reactiveraft.api.RaftException.Rejected;
+import io.github.reactiveraft.api.RaftException.Unavailable;
+import io.github.reactiveraft.api.model.Bytes;
+import io.github.reactiveraft.api.model.EntryBatch;
+import io.github.reactiveraft.api.model.Proposal;
+import io.github.reactiveraft.api.model.Ticket;
+import io.github.reactiveraft.api.spi.BatchItem;
+import io.github.reactiveraft.api.spi.BatchOutcome;
+import io.github.reactiveraft.core.runtime.Words;
+import io.github.reactiveraft.core.protocol.Event;
+import io.github.reactiveraft.core.replicated.Replica;
+import io.github.reactiveraft.core.runtime.Adder;
+import io.github.reactiveraft.core.runtime.internal.execution.ExecutionStage;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongConsumer;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/**
+ * A leader that executes commands and runs ahead of its commits. Every handler uses up the time of its batch, so a
+ * request of several commands is split.
+ */
+class ExecutionStageTest extends FrontendFixture {
+
+    private static final long SESSION = 1;
+    private static final long INVALID = 13;
+
+    /** For each command that was executed, the commands whose writes its draft had then, and last itself. */
+    private final List<List<Long>> seen = new ArrayList<>();
+
+    private LongConsumer duringHandler = command -> {};
+    private int openDraftCount;
+    private ClientFrontend<Long, Long, Long> frontend;
+
+    @BeforeEach
+    void leadAndCommitSlowly() {
+        machine = new Adder() {
+            @Override
+            public Optional<LeaderExecution> leaderExecution() {
+                return Optional.of(new Execution());
+            }
+        };
+        frontend = leading();
+        Replica<Long, Long> replica = new Replica<>(machine);
+        replica.apply(EntryBatch.encode(SESSION, 1, 0, List.of(Proposal.openSession(Duration.ofHours(1)))), SESSION);
+        ExecutionStage<Long> stage = new ExecutionStage<>(
+                bench.group(),
+                lab.loop,
+                replica,
+                frontend.proposals(),
+                () -> 1 << 20,
+                () -> false,
+                Duration.ofSeconds(1)::toNanos);
+        lab.loop.follow(stage.batches(), done -> {});
+        stage.applied(lab.view().term());
+        // A leader runs ahead when it has seen that commits take long.
+        for (long command = 100; command < 110; command++) {
+            submit(command);
+            pass(Duration.ofMillis(500));
+            lab.commitAll();
+        }
+        heard.clear();
+        seen.clear();
+    }
+
+    @Test
+    void nextBatchSeesTheWritesThatAreNotCommitted() {
+        submit(1, 2);
+        pass(Duration.ofMillis(500));
+        lab.commitAll();
+
+        assertThat(seen).containsExactly(List.of(1L), List.of(1L, 2L));
+        assertThat(heard).containsExactly(List.of(10L, 20L));
+        assertThat(openDraftCount).isZero();
+    }
+
+    @Test
+    void handoverRefusesOnlyTheCommandsOfARequestThatAreNotLogged() {
+        submit(1, 2);
+        lab.happens(new Event.HandoverAsked(Words.N2));
+        pass(Duration.ofMillis(500));
+        lab.commitAll();
+
+        assertThat(heard).containsExactly(List.of(10L, Unavailable.class));
+    }
+
+    @Test
+    void lossOfTheLeadershipLeavesOnlyTheLoggedCommandsUnknown() {
+        submit(1, 2, 3);
+
+        lab.follow();
+
+        assertThat(heard).containsExactly(List.of(OutcomeUnknown.class, NotLeader.class, NotLeader.class));
+    }
+
+    @Test
+    void closeLeavesOnlyTheLoggedCommandsUnknown() {
+        submit(1, 2);
+
+        frontend.close(new Closed(Words.N1));
+
+        assertThat(heard).containsExactly(List.of(OutcomeUnknown.class, Closed.class));
+        assertThat(openDraftCount).isZero();
+    }
+
+    @Test
+    void repetitionGetsTheOutcomeOfItsOwnCommandAndNotThatOfAnotherInTheRequest() {
+        submit(1, 2);
+        submit(1);
+        lab.happens(new Event.HandoverAsked(Words.N2));
+        pass(Duration.ofMillis(500));
+        lab.commitAll();
+
+        assertThat(heard).containsExactlyInAnyOrder(List.of(10L, Unavailable.class), List.of(10L));
+    }
+
+    @Test
+    void rejectedCommandFailsAlone() {
+        submit(1, INVALID, 2);
+        pass(Duration.ofSeconds(1));
+        lab.commitAll();
+
+        assertThat(seen).containsExactly(List.of(1L), List.of(1L, 2L));
+        assertThat(heard).containsExactly(List.of(10L, Rejected.class, 20L));
+    }
+
+    @Test
+    void nothingIsBuiltOnWritesThatAnotherEntryHasDisplaced() {
+        duringHandler = command -> lab.loop.emit(new Event.Proposed(List.of(Proposal.noop()), 0));
+        submit(1, 2);
+        pass(Duration.ofMillis(500));
+        assertThat(seen).containsExactly(List.of(1L));
+
+        lab.commitAll();
+
+        assertThat(seen).containsExactly(List.of(1L), List.of(2L));
+    }
+
+    private void submit(long... commands) {
+        List<BatchItem> items = LongStream.of(commands)
+                .mapToObj(command -> new BatchItem(
+                        new Ticket(SESSION, command, 0), Bytes.of(Codec.int64().encode(command))))
+                .toList();
+        hear(frontend.submitBatch(items)
+                .map(outcomes -> outcomes.stream()
+                        .map(outcome -> outcome instanceof BatchOutcome.Done done
+                                ? (Object) done.result().buffer().getLong()
+                                : ((BatchOutcome.Failed) outcome).cause().getClass())
+                        .toList()));
+        lab.scheduler.runAll();
+    }
+
+    private void pass(Duration time) {
+        for (long millis = 0; millis < time.toMillis(); millis += 10) {
+            bench.clock.advanceTimeBy(Duration.ofMillis(10));
+            lab.scheduler.runAll();
+        }
+    }
+
+    /** The writes of a command are the command itself. */
+    private final class Draft implements LeaderExecution.Batch {
+
+        private final List<Long> commands = new ArrayList<>();
+
+        @Override
+        public ByteBuffer execute(ByteBuffer command, LeaderExecution.Context context) {
+            long value = command.getLong(command.position());
+            context.endBatch();
+            if (value == INVALID) {
+                throw new RaftException.Rejected("Not valid", null);
+            }
+            commands.add(value);
+            seen.add(List.copyOf(commands));
+            duringHandler.accept(value);
+            return command;
+        }
+
+        @Override
+        public boolean mayRunAhead() {
+            return true;
+        }
+
+        @Override
+        public boolean assume(List<ByteBuffer> writes, long term, long index) {
+            return commands.add(writes.get(0).duplicate().getLong());
+        }
+
+        @Override
+        public ByteBuffer query(ByteBuffer query) {
+            throw new AssertionError("Nobody reads");
+        }
+
+        @Override
+        public ByteBuffer skip() {
+            throw new AssertionError("No command is logged twice");
+        }
+
+        @Override
+        public boolean isOverdueAfter(Duration step) {
+            return false;
+        }
+
+        @Override
+        public void close() {
+            openDraftCount--;
+        }
+    }
+
+    private final class Execution implements LeaderExecution {
+
+        @Override
+        public Batch begin() {
+            openDraftCount++;
+            return new Draft();
+        }
+
+        @Override
+        public int commandVersion() {
+            return 1;
+        }
+
+        @Override
+        public void switchedOn() {}
+
+        @Override
+        public boolean isNew() {
+            return false;
+        }
+
+        @Override
+        public boolean holdsSwitch() {
+            return false;
+        }
+
+        @Override
+        public long compactionIndex() {
+            return 0;
+        }
+
+        @Override
+        public Optional<String> restartReason() {
+            return Optional.empty();
+        }
+    }
+}
