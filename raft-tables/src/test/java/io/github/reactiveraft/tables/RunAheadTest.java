@@ -1,11 +1,11 @@
 package io.github.reactiveraft.tables;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import io.github.reactiveraft.api.RaftException;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.reactiveraft.api.HeapBudget;
 import io.github.reactiveraft.api.LeaderExecution;
+import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.tables.internal.protocol.Signature;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

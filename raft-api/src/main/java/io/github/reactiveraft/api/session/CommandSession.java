@@ -3,6 +3,8 @@ package io.github.reactiveraft.api.session;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftException.OutcomeUnknown;
 import io.github.reactiveraft.api.RaftException.SessionExpired;
+import io.github.reactiveraft.api.internal.ClientSessions;
+import io.github.reactiveraft.api.internal.HeldTicket;
 import io.github.reactiveraft.api.model.Ticket;
 import java.time.Duration;
 import java.util.Collections;
@@ -19,13 +21,17 @@ import reactor.core.publisher.Sinks;
 import reactor.core.scheduler.Scheduler;
 
 /**
- * The session of one client, and how its commands are sent: each gets a number, and is sent with the same number again
+ * The session of one client, and how its commands are sent: each gets a ticket, and is sent with the same ticket again
  * when its outcome was not seen, so that the replicas execute it once (thesis §6.3). The session is opened when the
  * first command comes, and another one when it has ended. For any thread.
  */
 public final class CommandSession {
 
-    private final Mono<OpenSession> opened;
+    private final ClientSessions sessions = new ClientSessions();
+
+    /** Emits when a session takes commands; those that wait at the same time share one opening. */
+    private final Mono<Boolean> opened;
+
     private final Retries retries;
     private final Duration timeout;
     private final Scheduler timers;
@@ -33,7 +39,6 @@ public final class CommandSession {
     private final Set<Sinks.One<RaftException>> asking = Collections.synchronizedSet(new LinkedHashSet<>());
 
     private volatile @Nullable RaftException closed;
-    private volatile @Nullable OpenSession latest;
 
     /**
      * A session that is not open yet.
@@ -48,10 +53,11 @@ public final class CommandSession {
         this.retries = new Retries(pauses, timeout, () -> timers.now(TimeUnit.NANOSECONDS), CommandSession::mayPass);
         this.timeout = timeout;
         this.timers = timers;
-        this.opened = opening.map(OpenSession::new)
-                .doOnNext(session -> latest = session)
-                .onErrorMap(OutcomeUnknown.class, CommandSession::notOpened)
-                .cacheInvalidateIf(OpenSession::isOver);
+        Mono<Boolean> another = opening.doOnNext(sessions::onOpened)
+                .map(id -> true)
+                .onErrorMap(OutcomeUnknown.class, CommandSession::notOpened);
+        this.opened = Mono.defer(() -> sessions.takeCommands() ? Mono.just(true) : another)
+                .cacheInvalidateIf(any -> true);
     }
 
     /** What comes first is a session; if that fails, nothing was done, whatever became of the session. */
@@ -73,55 +79,45 @@ public final class CommandSession {
 
     /** The same for who has tried before: what is left of the timeout is asked for when an outcome was not seen. */
     public <R> Mono<R> send(Attempt<R> attempt, Supplier<Duration> left) {
-        return Mono.defer(() -> inSession(attempt, left, true));
+        return Mono.using(HeldTicket::new, held -> send(held, attempt, left, true), HeldTicket::release);
+    }
+
+    /** The same with the ticket of a submission. After a refusal, the next subscription sends that ticket again. */
+    public <R> Mono<R> send(Submission<?> submission, Attempt<R> attempt, Supplier<Duration> left) {
+        return Mono.defer(() -> send(submission.ticket(), attempt, left, true));
     }
 
     /** @param mayBeginAnew whether a session that had ended before is followed by another one */
-    private <R> Mono<R> inSession(Attempt<R> attempt, Supplier<Duration> left, boolean mayBeginAnew) {
-        OpenSession session = current();
-        return session == null
-                ? opened.flatMap(fresh -> send(fresh, attempt, left, mayBeginAnew))
-                : send(session, attempt, left, mayBeginAnew);
+    private <R> Mono<R> send(HeldTicket held, Attempt<R> attempt, Supplier<Duration> left, boolean mayBeginAnew) {
+        Ticket ticket = ticketOf(held);
+        return ticket == null
+                ? opened.flatMap(any -> send(held, attempt, left, mayBeginAnew))
+                : tried(attempt, ticket)
+                        .onErrorResume(failure -> after(failure, held, ticket, attempt, left, mayBeginAnew));
     }
 
-    private <R> Mono<R> send(OpenSession session, Attempt<R> attempt, Supplier<Duration> left, boolean mayBeginAnew) {
-        Ticket ticket = session.next();
-        return follow(tried(attempt, ticket), session, ticket, attempt, left, mayBeginAnew);
-    }
-
-    /** The session that is open, if any. Who takes a ticket from it must call {@code answered} or {@link #after}. */
+    /** Null if a session has to be opened first. After a failed attempt with the ticket, call {@link #after}. */
     @Nullable
-    OpenSession current() {
-        OpenSession session = latest;
-        return session == null || session.isOver() ? null : session;
+    Ticket ticketOf(HeldTicket held) {
+        return held.forAttemptIn(sessions);
     }
 
-    /** Continues a command whose first attempt has failed, as {@link #send} would, and answers its ticket. */
+    /** Continues a command after a failed attempt, if no earlier one had an unknown outcome. */
     <R> Mono<R> after(
-            Throwable failure, OpenSession session, Ticket ticket, Attempt<R> attempt, Supplier<Duration> left) {
-        return follow(Mono.error(failure), session, ticket, attempt, left, true);
-    }
-
-    private <R> Mono<R> follow(
-            Mono<R> first,
-            OpenSession session,
+            Throwable failure,
+            HeldTicket held,
             Ticket ticket,
             Attempt<R> attempt,
             Supplier<Duration> left,
             boolean mayBeginAnew) {
-        return new ResumeOnceMono<>(
-                first,
-                failure -> {
-                    RaftException known = known(failure);
-                    if (known instanceof SessionExpired) {
-                        session.end();
-                        return mayBeginAnew ? inSession(attempt, left, false) : Mono.error(known);
-                    }
-                    return known instanceof OutcomeUnknown unknown
-                            ? again(session, attempt, ticket, left.get(), unknown)
-                            : Mono.error(known);
-                },
-                () -> session.answered(ticket));
+        RaftException known = known(failure);
+        held.onFailure(known);
+        if (known instanceof SessionExpired && mayBeginAnew) {
+            return Mono.defer(() -> send(held, attempt, left, false));
+        }
+        return known instanceof OutcomeUnknown unknown
+                ? again(held, attempt, ticket, left.get(), unknown)
+                : Mono.error(known);
     }
 
     private static <R> Mono<R> tried(Attempt<R> attempt, Ticket ticket) {
@@ -137,11 +133,11 @@ public final class CommandSession {
         return failure instanceof RaftException known ? known : new OutcomeUnknown("No answer: " + failure, failure);
     }
 
-    private <R> Mono<R> again(
-            OpenSession session, Attempt<R> attempt, Ticket ticket, Duration left, OutcomeUnknown first) {
+    /** No refusal is definite any more, since the first attempt may be in a log. */
+    private <R> Mono<R> again(HeldTicket held, Attempt<R> attempt, Ticket ticket, Duration left, OutcomeUnknown first) {
         Mono<R> sent = Mono.defer(() -> attempt.send(ticket))
                 .onErrorMap(CommandSession::known)
-                .doOnError(SessionExpired.class, expired -> session.end());
+                .doOnError(RaftException.class, held::onFailure);
         return again(sent, left, first);
     }
 
@@ -183,67 +179,5 @@ public final class CommandSession {
     private static OutcomeUnknown lost(OutcomeUnknown first, Throwable last) {
         String why = last instanceof TimeoutException ? "asking again got no answer" : last.getMessage();
         return new OutcomeUnknown(first.getMessage() + "; " + why, first);
-    }
-
-    /**
-     * A session as its client knows it: which commands are under way. For any thread; nobody waits in here for long.
-     */
-    static final class OpenSession {
-
-        private static final int WORDS = (Ticket.MAX_LAG + 1) / Long.SIZE;
-
-        private final long id;
-        /**
-         * A bit for each command since the oldest that is not answered: whether it is. Places are used again and again.
-         */
-        private final long[] answered = new long[WORDS];
-
-        private long oldest = 1;
-        private long lastSequence;
-        private volatile boolean isOver;
-
-        OpenSession(long id) {
-            this.id = id;
-        }
-
-        /** A ticket for a new command. */
-        synchronized Ticket next() {
-            long sequence = lastSequence + 1;
-            long lag = sequence - oldest;
-            if (lag > Ticket.MAX_LAG) {
-                throw new RaftException.Overloaded(
-                        Ticket.MAX_LAG + " commands were sent since one that is still under way: send less at a time");
-            }
-            lastSequence = sequence;
-            return new Ticket(id, sequence, (int) lag);
-        }
-
-        /** A command's outcome is known, or nobody wants to know it any more: it will not be sent again. */
-        synchronized void answered(Ticket ticket) {
-            if (ticket.sequence() >= oldest) {
-                answered[word(ticket.sequence())] |= bit(ticket.sequence());
-            }
-            while ((answered[word(oldest)] & bit(oldest)) != 0) {
-                answered[word(oldest)] &= ~bit(oldest);
-                oldest++;
-            }
-        }
-
-        private static int word(long sequence) {
-            return (int) (sequence / Long.SIZE % WORDS);
-        }
-
-        private static long bit(long sequence) {
-            return 1L << sequence % Long.SIZE;
-        }
-
-        /** The replicas do not know it any more. */
-        void end() {
-            isOver = true;
-        }
-
-        boolean isOver() {
-            return isOver;
-        }
     }
 }

@@ -6,7 +6,6 @@ import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.ReadMode;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.Ticket;
-import io.github.reactiveraft.api.session.CommandSession.OpenSession;
 import io.github.reactiveraft.api.session.GatewayClient.Attachment;
 import java.time.Duration;
 import java.util.function.Supplier;
@@ -163,8 +162,8 @@ final class RemoteCalls<C, Q, R> {
         private final Attachment<C> first;
         private final Submission<R> submission;
 
-        /** Of the first attempt, if that found a session open, and until it has failed. */
-        private @Nullable Numbered numbered;
+        /** Of the first attempt, if that found a session open. */
+        private @Nullable Ticket firstTicket;
 
         Command(CoreSubscriber<R> outcome, Bytes payload, C command, Attachment<C> first, Submission<R> submission) {
             super(outcome, payload);
@@ -175,20 +174,15 @@ final class RemoteCalls<C, Q, R> {
 
         @Override
         Mono<Bytes> firstAttempt() {
-            OpenSession session =
-                    attachment.get().pin() == first.pin() ? first.session().current() : null;
-            if (session == null) {
-                return inSession();
-            }
-            Ticket ticket = session.next();
-            numbered = new Numbered(session, ticket);
-            return send(first, ticket);
+            firstTicket =
+                    attachment.get().pin() == first.pin() ? first.session().ticketOf(submission.ticket()) : null;
+            return firstTicket == null ? inSession() : send(first, firstTicket);
         }
 
         /** A command that was definitely not executed may go to the next cluster, if its version is in force there. */
         private Mono<Bytes> inSession() {
             Attachment<C> now = attachment.get();
-            Mono<Bytes> sent = now.session().send(ticket -> send(now, ticket), this::left);
+            Mono<Bytes> sent = now.session().send(submission, ticket -> send(now, ticket), this::left);
             return now.pin() == first.pin() ? sent : now.versions().before(command, sent);
         }
 
@@ -206,15 +200,19 @@ final class RemoteCalls<C, Q, R> {
                     : to.pin().untilEnded(result);
         }
 
-        /** First the session finds out what became of the ticket. Only a command that was not executed is retried. */
+        /** First the session finds out what became of the ticket. A refused command is retried with the same one. */
         @Override
         Mono<Bytes> resume(Throwable failure) {
-            Numbered sent = numbered;
-            numbered = null;
-            Mono<Bytes> outcome = sent == null
+            Mono<Bytes> outcome = firstTicket == null
                     ? Mono.error(failure)
                     : first.session()
-                            .after(failure, sent.session(), sent.ticket(), ticket -> send(first, ticket), this::left);
+                            .after(
+                                    failure,
+                                    submission.ticket(),
+                                    firstTicket,
+                                    ticket -> send(first, ticket),
+                                    this::left,
+                                    true);
             return outcome.onErrorResume(
                     known -> retries.after(known, Mono.defer(this::inSession), this::left, submission.withdrawal()));
         }
@@ -223,16 +221,5 @@ final class RemoteCalls<C, Q, R> {
         R convert(Bytes result) {
             return payloads.decodeDone(resultCodec, result);
         }
-
-        @Override
-        void ended() {
-            Numbered sent = numbered;
-            if (sent != null) {
-                sent.session().answered(sent.ticket());
-            }
-            super.ended();
-        }
     }
-
-    private record Numbered(OpenSession session, Ticket ticket) {}
 }

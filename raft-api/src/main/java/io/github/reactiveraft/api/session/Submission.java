@@ -1,6 +1,8 @@
 package io.github.reactiveraft.api.session;
 
 import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.internal.HeldTicket;
+import io.github.reactiveraft.api.internal.RetryScope;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -18,7 +20,8 @@ import reactor.util.context.Context;
 
 /**
  * One command, shared by all subscribers of its {@code Mono}. If the last of them cancels before the command is sent,
- * it is withdrawn. After an outcome that is definitely not done, the next subscriber starts a new submission.
+ * it is withdrawn. After an outcome that is definitely not done, the next subscriber starts a new submission. That gets
+ * the same ticket if a {@link RetryScope} has kept it.
  *
  * <p>This is one object, not a chain of operators, because every command needs it.
  */
@@ -30,6 +33,8 @@ public final class Submission<R> {
         /** Definitely not done: a new attempt may be made. */
         VOID
     }
+
+    private final HeldTicket ticket = new HeldTicket();
 
     // All guarded by this.
     /** Subscribers without the outcome. */
@@ -55,6 +60,10 @@ public final class Submission<R> {
     /** Like {@link #once}, for an attempt that signals a subscriber by itself, or throws before it has done that. */
     static <R> Mono<R> of(BiConsumer<Submission<R>, CoreSubscriber<R>> attempt) {
         return UserCodeGuard.around(new Command<>(attempt));
+    }
+
+    HeldTicket ticket() {
+        return ticket;
     }
 
     /**
@@ -110,7 +119,8 @@ public final class Submission<R> {
         }
     }
 
-    private void ended(@Nullable R value, @Nullable Throwable cause) {
+    private void ended(@Nullable R value, @Nullable Throwable cause, Context context) {
+        boolean isRefused = cause instanceof RaftException known && known.isDefinitelyNotDone();
         List<Waiter<R>> told;
         synchronized (this) {
             if (isOver) {
@@ -119,11 +129,16 @@ public final class Submission<R> {
             isOver = true;
             result = value;
             failure = cause;
-            if (cause instanceof RaftException known && known.isDefinitelyNotDone()) {
+            if (isRefused) {
                 stage = Stage.VOID;
             }
             told = waiters;
             waiters = Collections.emptyList();
+        }
+        if (isRefused && context.hasKey(RetryScope.class)) {
+            context.get(RetryScope.class).keep(ticket);
+        } else {
+            ticket.release();
         }
         for (Waiter<R> waiter : told) {
             waiter.tell();
@@ -141,15 +156,20 @@ public final class Submission<R> {
 
         @Override
         public void subscribe(CoreSubscriber<? super R> actual) {
+            Submission<R> refused = null;
             while (true) {
                 Submission<R> current = latest.get();
                 boolean isNew = current == null;
                 Submission<R> submission = isNew ? new Submission<>() : Objects.requireNonNull(current);
                 Waiter<R> waiter = new Waiter<>(actual, submission);
                 if (!submission.add(waiter)) {
+                    refused = submission;
                     latest.compareAndSet(submission, null);
                 } else if (!isNew || latest.compareAndSet(null, submission)) {
                     waiter.subscribed();
+                    if (isNew && refused != null) {
+                        refused.ticket.passTo(submission.ticket);
+                    }
                     if (isNew) {
                         begin(submission, actual.currentContext());
                     }
@@ -163,7 +183,7 @@ public final class Submission<R> {
             try {
                 attempt.accept(submission, new AttemptSubscriber<>(submission, context));
             } catch (RuntimeException | Error cause) {
-                submission.ended(null, cause);
+                submission.ended(null, cause, context);
             }
         }
     }
@@ -196,12 +216,12 @@ public final class Submission<R> {
 
         @Override
         public void onError(Throwable cause) {
-            submission.ended(null, cause);
+            submission.ended(null, cause, context);
         }
 
         @Override
         public void onComplete() {
-            submission.ended(result, null);
+            submission.ended(result, null, context);
         }
     }
 

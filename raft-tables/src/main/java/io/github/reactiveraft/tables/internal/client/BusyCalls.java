@@ -1,6 +1,7 @@
 package io.github.reactiveraft.tables.internal.client;
 
 import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.internal.RetryScope;
 import io.github.reactiveraft.api.session.Pauses;
 import io.github.reactiveraft.api.session.Retries;
 import io.github.reactiveraft.tables.Command;
@@ -61,8 +62,15 @@ final class BusyCalls {
                 outcome -> Outcomes.BUSY.equals(outcome) ? Mono.error(new BusyException()) : Mono.just(outcome));
         Retries retries = byType.computeIfAbsent(type, first -> retries(timeout));
         return Mono.delay(Calls.PAUSE, timers)
-                .flatMap(paused -> retries.work(left -> unlessBusy, () -> {}, () -> {}))
+                .flatMap(paused -> withOneTicket(retries, unlessBusy))
                 .onErrorResume(BusyException.class, timedOut -> attempt);
+    }
+
+    /** Only a busy answer is in the log, and uses up the command's ticket. After an overload, the ticket is kept. */
+    private static Mono<ServiceMessage> withOneTicket(Retries retries, Mono<ServiceMessage> attempt) {
+        RetryScope scope = new RetryScope();
+        return retries.work(
+                left -> attempt.contextWrite(context -> context.put(RetryScope.class, scope)), () -> {}, scope::close);
     }
 
     /** The calls that have waited go on together, so they may find the client's queue full. */

@@ -1,6 +1,5 @@
 package io.github.reactiveraft.tables.internal.machine;
 
-import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftLimits;
 import io.github.reactiveraft.api.internal.FailureReason;
 import io.github.reactiveraft.tables.Refusal;

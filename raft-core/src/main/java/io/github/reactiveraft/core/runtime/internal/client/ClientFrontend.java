@@ -128,7 +128,7 @@ public final class ClientFrontend<C, Q, R> {
     private CommandBatches<C, R> newBatches(GroupContext group, Function<Bytes, C> check, PayloadCodec limited) {
         return new CommandBatches<>(
                 settings.limits().batchEntryCount(),
-                admission.withoutReserve(),
+                admission,
                 check,
                 versions,
                 () -> {
@@ -193,7 +193,7 @@ public final class ClientFrontend<C, Q, R> {
             Runnable release = admit(payload);
             return retries.workUnless(
                     left -> settings.sessions().isExactlyOnce()
-                            ? session.send(ticket -> send(ticket, payload, submission::taken), left)
+                            ? session.send(submission, ticket -> send(ticket, payload, submission::taken), left)
                             : Mono.defer(() -> send(null, payload, submission::taken)),
                     submission.withdrawal(),
                     release);
@@ -240,9 +240,8 @@ public final class ClientFrontend<C, Q, R> {
         if (leader == null) {
             return propose(ticket, payload, payloads);
         }
-        int size = EntryBatch.ENTRY_OVERHEAD + payload.length();
         return Mono.using(
-                () -> admission.of(ticket, payload).apply(size),
+                () -> admission.admit(ticket, payload),
                 release -> forwarding.submit(leader, ticket, payload, () -> true),
                 Runnable::run);
     }
@@ -254,7 +253,7 @@ public final class ClientFrontend<C, Q, R> {
 
     private Mono<Bytes> propose(@Nullable Ticket ticket, Bytes payload, PayloadCodec limited) {
         Proposal proposal = proposal(ticket, payload);
-        Mono<R> submission = proposals.submit(proposal, admission.of(ticket, payload));
+        Mono<R> submission = proposals.submit(proposal, () -> admission.admit(ticket, payload));
         return versions.before(validator.requireValid(payload), observer.proposal(submission))
                 .map(result -> limited.encodeDone(resultCodec, result));
     }

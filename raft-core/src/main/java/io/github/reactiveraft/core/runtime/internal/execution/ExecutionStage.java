@@ -1,12 +1,11 @@
 package io.github.reactiveraft.core.runtime.internal.execution;
 
-import io.github.reactiveraft.core.replicated.Applied;
 import io.github.reactiveraft.api.LeaderExecution;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.Role;
 import io.github.reactiveraft.api.model.EntryType;
 import io.github.reactiveraft.api.model.Proposal;
-import io.github.reactiveraft.core.protocol.RaftView;
+import io.github.reactiveraft.core.replicated.Applied;
 import io.github.reactiveraft.core.replicated.Replica;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.loop.DrainLoop;
@@ -32,8 +31,8 @@ import reactor.core.publisher.Mono;
 /**
  * Stands between the {@link ProposalQueue} and the core if the state machine has a {@link LeaderExecution}. It executes
  * one batch at a time (ADR 0058). If commits take long, it goes on before the last batch is applied, as far as the
- * {@link DraftRules} allow (ADR 0071). A request may be spread over several batches, so each of its commands is
- * handled on its own. On the loop only.
+ * {@link DraftRules} allow (ADR 0071). A request may be spread over several batches, so each of its commands is handled
+ * on its own. On the loop only.
  */
 public final class ExecutionStage<R> implements ProposalQueue.Stage {
 

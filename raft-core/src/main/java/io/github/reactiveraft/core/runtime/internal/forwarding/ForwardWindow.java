@@ -106,6 +106,11 @@ final class ForwardWindow {
         });
     }
 
+    /** Whether a new command would have to wait. */
+    synchronized boolean isFull() {
+        return !waiting.isEmpty() || !hasRoom();
+    }
+
     private void drain() {
         drain(false);
     }

@@ -21,8 +21,8 @@ import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.loop.StatusPublisher;
 import io.github.reactiveraft.core.runtime.internal.peer.MessageType;
 import io.github.reactiveraft.core.runtime.internal.peer.PeerRetry;
-import io.github.reactiveraft.core.runtime.internal.proposal.CommandAdmission;
 import io.github.reactiveraft.core.runtime.internal.proposal.PendingTickets;
+import io.github.reactiveraft.core.runtime.internal.proposal.UrgentCommands;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -46,6 +46,7 @@ public final class LeaderForwarding {
     private final RaftTransport transport;
     private final StatusPublisher publisher;
     private final ForwardWindow window;
+    private final UrgentCommands urgent = new UrgentCommands();
     private final AtomicLong acknowledgedIndex = new AtomicLong();
 
     /** Whether the leader of a term takes batches; null until one has been asked. */
@@ -68,22 +69,29 @@ public final class LeaderForwarding {
     }
 
     /**
-     * Submits one command when the window has room, and returns the encoded result. A small command of a client that
-     * has no other one under way does not wait, since it may renew a lease.
+     * Submits one command when the window has room, and returns the encoded result. {@link UrgentCommands} do not wait
+     * for it. A command with a lag uses the window while it can, because more of its client are likely to follow.
      *
      * @param claim called right before the command is sent; false withdraws it, and the result is then empty
      */
     public Mono<Bytes> submit(NodeId leader, @Nullable Ticket ticket, Bytes payload, BooleanSupplier claim) {
-        if (!CommandAdmission.isUrgent(ticket, payload)) {
-            return window.submit(leader, ticket, payload, claim);
+        if (ticket == null) {
+            return window.submit(leader, null, payload, claim);
         }
-        return Mono.defer(() -> {
-            RaftException refusal = refusal(leader);
-            if (refusal != null) {
-                return Mono.error(refusal);
-            }
-            return claim.getAsBoolean() ? sendAlone(leader, ticket, payload, () -> true) : Mono.empty();
-        });
+        return Mono.using(
+                () -> urgent.enter(ticket, payload),
+                isUrgent -> isUrgent && (ticket.lag() == 0 || window.isFull())
+                        ? sendAtOnce(leader, ticket, payload, claim)
+                        : window.submit(leader, ticket, payload, claim),
+                isUrgent -> urgent.leave(ticket.session()));
+    }
+
+    private Mono<Bytes> sendAtOnce(NodeId leader, Ticket ticket, Bytes payload, BooleanSupplier claim) {
+        RaftException refusal = refusal(leader);
+        if (refusal != null) {
+            return Mono.error(refusal);
+        }
+        return claim.getAsBoolean() ? sendAlone(leader, ticket, payload, () -> true) : Mono.empty();
     }
 
     private @Nullable RaftException refusal(NodeId leader) {
@@ -200,7 +208,7 @@ public final class LeaderForwarding {
      * question fails, as it does with a leader of an earlier release.
      */
     private Mono<Boolean> isLost(NodeId leader, Ticket ticket, Bytes payload) {
-        return transport.carriesMessages() && payload.length() > CommandAdmission.SMALL_BYTES
+        return transport.carriesMessages() && payload.length() > UrgentCommands.SMALL_BYTES
                 ? call(leader, PendingTickets.question(ticket).toRequest())
                         .map(response -> !PendingTickets.isYes(response))
                         .onErrorReturn(PeerException.class, true)

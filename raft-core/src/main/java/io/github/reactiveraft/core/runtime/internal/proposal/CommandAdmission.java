@@ -2,30 +2,25 @@ package io.github.reactiveraft.core.runtime.internal.proposal;
 
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.model.Bytes;
+import io.github.reactiveraft.api.model.EntryBatch;
 import io.github.reactiveraft.api.model.Ticket;
 import io.github.reactiveraft.api.session.Admission;
+import io.github.reactiveraft.api.spi.BatchItem;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
-import java.util.function.IntFunction;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Counts the commands that wait at this node, and refuses those beyond the limits. For any thread. */
 public final class CommandAdmission {
 
-    /** The largest command that may use the reserve, in bytes. */
-    public static final int SMALL_BYTES = 256;
-
     private final UnaryOperator<RaftException> refusal;
     private final Admission admission;
-    private final IntFunction<Runnable> admitting = this::admit;
+    private final UrgentCommands urgent = new UrgentCommands();
 
-    /**
-     * For a small command of a client that has no other one under way, if the admission is full. Clients that flood a
-     * node must not shut out one that only renews its leases.
-     */
+    /** For {@link UrgentCommands}, if the admission is full. */
     private final Admission reserve;
-
-    private final IntFunction<Runnable> admittingWithReserve = this::admitWithReserve;
 
     /** @param refusal reports a refusal, and returns it */
     public CommandAdmission(GroupContext group, UnaryOperator<RaftException> refusal) {
@@ -48,24 +43,60 @@ public final class CommandAdmission {
         return () -> admission.release(size);
     }
 
-    private Runnable admitWithReserve(int size) {
-        RaftException overloaded = admission.admit(size);
-        if (overloaded == null) {
-            return () -> admission.release(size);
+    /** Like {@link #admit(int)} for a command of another process, which may use the reserve if it is urgent. */
+    public Runnable admit(@Nullable Ticket ticket, Bytes payload) {
+        int size = EntryBatch.ENTRY_OVERHEAD + payload.length();
+        if (ticket == null) {
+            return admit(size);
         }
-        if (reserve.admit(size) != null) {
+        boolean isUrgent = urgent.enter(ticket, payload);
+        RaftException overloaded = admission.admit(size);
+        if (overloaded != null && (!isUrgent || reserve.admit(size) != null)) {
+            urgent.leave(ticket.session());
             throw refusal.apply(overloaded);
         }
-        return () -> reserve.release(size);
+        Admission counted = overloaded == null ? admission : reserve;
+        return () -> {
+            counted.release(size);
+            urgent.leave(ticket.session());
+        };
     }
 
-    /** Like {@link #admit}, but with the reserve if this command may use it. */
-    public IntFunction<Runnable> of(@Nullable Ticket ticket, Bytes payload) {
-        return isUrgent(ticket, payload) ? admittingWithReserve : admitting;
+    /** Counts all commands of a batch, or returns null if they do not fit; the result ends the counting. */
+    @Nullable
+    Runnable admitAll(List<BatchItem> commands) {
+        long byteCount = byteCount(commands);
+        if (!admission.admitAll(commands.size(), byteCount)) {
+            return null;
+        }
+        List<Long> sessions = sessions(commands);
+        sessions.forEach(urgent::enter);
+        int count = commands.size();
+        return () -> {
+            admission.releaseAll(count, byteCount);
+            sessions.forEach(urgent::leave);
+        };
     }
 
-    /** Whether a command is small, and its client has no earlier one under way. */
-    public static boolean isUrgent(@Nullable Ticket ticket, Bytes payload) {
-        return ticket != null && ticket.lag() == 0 && payload.length() <= SMALL_BYTES;
+    private static long byteCount(List<BatchItem> commands) {
+        long bytes = 0;
+        for (BatchItem command : commands) {
+            bytes += EntryBatch.ENTRY_OVERHEAD + command.payload().length();
+        }
+        return bytes;
+    }
+
+    /** One element for each run of commands of the same session, so usually one in all. */
+    private static List<Long> sessions(List<BatchItem> commands) {
+        List<Long> sessions = new ArrayList<>(1);
+        long last = 0;
+        for (BatchItem command : commands) {
+            Ticket ticket = command.ticket();
+            if (ticket != null && ticket.session() != last) {
+                last = ticket.session();
+                sessions.add(last);
+            }
+        }
+        return sessions;
     }
 }

@@ -1,9 +1,7 @@
 package io.github.reactiveraft.core.runtime.internal.proposal;
 
 import io.github.reactiveraft.api.model.Bytes;
-import io.github.reactiveraft.api.model.EntryBatch;
 import io.github.reactiveraft.api.model.Proposal;
-import io.github.reactiveraft.api.session.Admission;
 import io.github.reactiveraft.api.session.VersionGate;
 import io.github.reactiveraft.api.spi.BatchItem;
 import io.github.reactiveraft.api.spi.BatchOutcome;
@@ -23,7 +21,7 @@ import reactor.core.publisher.MonoSink;
 public final class CommandBatches<C, R> {
 
     private final int maxCount;
-    private final Admission admission;
+    private final CommandAdmission admission;
     private final Function<Bytes, C> validator;
     private final VersionGate<C> versions;
     private final Supplier<Function<R, Bytes>> encoders;
@@ -35,7 +33,7 @@ public final class CommandBatches<C, R> {
      */
     public CommandBatches(
             int maxCount,
-            Admission admission,
+            CommandAdmission admission,
             Function<Bytes, C> validator,
             VersionGate<C> versions,
             Supplier<Function<R, Bytes>> encoders,
@@ -51,21 +49,13 @@ public final class CommandBatches<C, R> {
     /** Empty if nothing was done, and the commands have to go one by one. */
     public Mono<List<BatchOutcome>> propose(List<BatchItem> commands) {
         return Mono.create(sink -> {
-            long byteCount = byteCount(commands);
-            if (commands.size() > maxCount || !admission.admitAll(commands.size(), byteCount)) {
+            Runnable release = commands.size() > maxCount ? null : admission.admitAll(commands);
+            if (release == null) {
                 sink.success();
             } else {
-                propose(commands, sink, () -> admission.releaseAll(commands.size(), byteCount));
+                propose(commands, sink, release);
             }
         });
-    }
-
-    private static long byteCount(List<BatchItem> commands) {
-        long bytes = 0;
-        for (BatchItem command : commands) {
-            bytes += EntryBatch.ENTRY_OVERHEAD + command.payload().length();
-        }
-        return bytes;
     }
 
     private void propose(List<BatchItem> commands, MonoSink<List<BatchOutcome>> sink, Runnable release) {

@@ -1,6 +1,5 @@
 package io.github.reactiveraft.core.runtime.internal.proposal;
 
-import java.util.LinkedHashMap;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.PeerMessage;
@@ -12,6 +11,7 @@ import io.github.reactiveraft.core.runtime.internal.peer.MessageType;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

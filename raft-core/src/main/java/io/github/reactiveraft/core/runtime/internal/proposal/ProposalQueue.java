@@ -12,13 +12,12 @@ import io.github.reactiveraft.core.runtime.internal.loop.RaftLoop;
 import io.github.reactiveraft.core.runtime.internal.loop.StatusPublisher;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
-import java.util.function.IntFunction;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.MonoSink;
@@ -78,12 +77,11 @@ public final class ProposalQueue<R> {
     /**
      * Proposes a command of another process likewise. If its ticket is pending, it gets the outcome of that command.
      *
-     * @param admit takes the size on subscription; throws, or returns what to call at the end
+     * @param admit called on subscription; throws, or returns what to call at the end
      */
-    public Mono<R> submit(Proposal command, IntFunction<Runnable> admit) {
+    public Mono<R> submit(Proposal command, Supplier<Runnable> admit) {
         return Mono.create(sink -> {
-            Pending<R, R> pending =
-                    new Pending<>(command, () -> true, ProposalQueue::result, sink, admit.apply(command.entryBytes()));
+            Pending<R, R> pending = new Pending<>(command, () -> true, ProposalQueue::result, sink, admit.get());
             pending.isRepeatable = command.session() != 0;
             enqueue(pending);
         });

@@ -16,12 +16,14 @@ import io.github.reactiveraft.api.model.RaftRequest.Forward.Kind;
 import io.github.reactiveraft.api.model.RaftResponse.Forwarded;
 import io.github.reactiveraft.api.model.RaftResponse.Forwarded.Outcome;
 import io.github.reactiveraft.api.model.Ticket;
+import io.github.reactiveraft.api.spi.BatchItem;
 import io.github.reactiveraft.core.runtime.Adder;
 import io.github.reactiveraft.core.runtime.Words;
 import io.github.reactiveraft.core.runtime.internal.forwarding.ForwardedAnswers;
 import io.github.reactiveraft.core.runtime.internal.group.ProcessHeap;
 import java.lang.reflect.Proxy;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import reactor.core.publisher.Mono;
 
@@ -79,6 +81,22 @@ class AdmissionTest extends FrontendFixture {
         hear(Mono.defer(() -> frontend.submit(new Ticket(2, 9, 0), bytes(2))));
         assertThat(heard).hasSize(1);
         hear(Mono.defer(() -> frontend.submit(new Ticket(3, 9, 0), bytes(3))));
+        assertThat(heard).hasSize(2).allMatch(Overloaded.class::isInstance);
+    }
+
+    @Test
+    void aClientWhoseOtherCommandsWereRefusedIsNotShutOutEither() {
+        bench.limits = bench.limits.withPending(8, 16 * 1024 * 1024);
+        ClientFrontend<Long, Long, Long> frontend = leading();
+        hear(frontend.submitBatch(IntStream.range(0, 8)
+                .mapToObj(lag -> new BatchItem(new Ticket(1, lag + 1, lag), bytes(1)))
+                .toList()));
+
+        hear(Mono.defer(() -> frontend.submit(new Ticket(1, 9, 8), bytes(1))));
+        assertThat(heard).singleElement().isInstanceOf(Overloaded.class);
+        hear(Mono.defer(() -> frontend.submit(new Ticket(2, 9, 3), bytes(2))));
+        assertThat(heard).hasSize(1);
+        hear(Mono.defer(() -> frontend.submit(new Ticket(2, 10, 4), bytes(3))));
         assertThat(heard).hasSize(2).allMatch(Overloaded.class::isInstance);
     }
 

@@ -88,6 +88,24 @@ class CommandRetriesTest {
     }
 
     @Test
+    void refusedCommandKeepsItsTicket() {
+        ClientFrontend<Long, Long, Long> frontend = following(N2);
+        hear(frontend.submit(4L));
+        bench.n2.last().answer(ForwardedAnswers.done(70L));
+
+        bench.n2.last().answer(ForwardedAnswers.failed(new NotLeader(N2, N3)));
+        publish(N3);
+        bench.pass(Words.HEARTBEAT);
+        bench.n3.last().answer(ForwardedAnswers.done(bytes(40)));
+        hear(frontend.submit(5L));
+
+        assertThat(bench.n3.calls())
+                .extracting(ScriptedPeer.Call::request)
+                .containsExactly(once(new Ticket(70, 1, 0), 4), once(new Ticket(70, 2, 0), 5));
+        assertThat(heard).containsExactly(40L);
+    }
+
+    @Test
     void commandWhoseLeaderIsGoneGoesToTheNextOne() {
         ClientFrontend<Long, Long, Long> frontend = following(N2);
         hear(frontend.submit(4L));

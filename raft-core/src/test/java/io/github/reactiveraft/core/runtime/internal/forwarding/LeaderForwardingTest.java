@@ -34,6 +34,7 @@ import io.github.reactiveraft.core.runtime.internal.loop.StatusPublisher;
 import io.github.reactiveraft.core.runtime.internal.proposal.PendingTickets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -69,6 +70,21 @@ class LeaderForwardingTest {
                 .containsExactly(
                         new Forward(Forward.Kind.SUBMIT, COMMAND), new Forward(Forward.Kind.READ_INDEX, Bytes.empty()));
         assertThat(heard).containsExactly(RESULT, 5_000_000_000L);
+    }
+
+    @Test
+    void onlyCommandOfASessionPassesAFullWindowWhateverItsLag() {
+        LeaderForwarding forwarding = forwarding();
+        hear(forwarding.submit(N2, new Ticket(1, 1, 0), Bytes.of(new byte[bench.limits.windowBytes()]), () -> true));
+
+        hear(forwarding.submit(N2, new Ticket(1, 2, 1), COMMAND, () -> true));
+        hear(forwarding.submit(N2, new Ticket(2, 5, 3), COMMAND, () -> true));
+        hear(forwarding.submit(N2, new Ticket(2, 6, 4), COMMAND, () -> true));
+
+        assertThat(bench.n2.calls())
+                .extracting(call -> call.request() instanceof Forward forward ? forward.ticket() : null)
+                .filteredOn(Objects::nonNull)
+                .containsExactly(new Ticket(1, 1, 0), new Ticket(2, 5, 3));
     }
 
     static Stream<Arguments> failures() {
