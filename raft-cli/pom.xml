@@ -5,7 +5,7 @@
     <parent>
         <groupId>io.github.reactiveraft</groupId>
         <artifactId>raft-parent</artifactId>
-        <version>0.6.0-SNAPSHOT</version>
+        <version>0.7.0-SNAPSHOT</version>
     </parent>
 
     <artifactId>raft-cli</artifactId>

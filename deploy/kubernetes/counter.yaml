@@ -79,7 +79,7 @@ spec:
             matchLabels: {app: counter}
       containers:
         - name: counter
-          image: counter:0.6.0
+          image: counter:0.7.0
           env:
             - name: POD
               valueFrom:

@@ -70,7 +70,7 @@ spec:
             matchLabels: {app: raft}
       containers:
         - name: raft
-          image: raft-server:0.6.0
+          image: raft-server:0.7.0
           env:
             - name: POD
               valueFrom:

@@ -4,7 +4,7 @@
     <parent>
         <groupId>io.github.reactiveraft</groupId>
         <artifactId>raft-verification</artifactId>
-        <version>0.6.0-SNAPSHOT</version>
+        <version>0.7.0-SNAPSHOT</version>
     </parent>
 
     <artifactId>raft-simulator</artifactId>

@@ -102,15 +102,15 @@ class VersionsCommandTest extends HostFixture {
     @Test
     void commandVersionOfASingleNodeLimitsTheRollback() {
         assertThat(onSingleNode(1, "versions").done())
-                .contains("A rollback to 0.5 is", "A rollback to 0.4 is still possible, one release at a time")
+                .contains("A rollback to 0.6 is possible", "A rollback to 0.5 is still possible, one release at a time")
                 .contains("The application has made no switch");
 
         assertThat(onSingleNode(2, "versions").done())
-                .contains(NEVER + "its command version 2 (group main)", "A rollback of only the library to 0.5 is")
+                .contains(NEVER + "its command version 2 (group main)", "A rollback of only the library to 0.6 is")
                 .doesNotContain("A rollback to");
         assertThat(onSingleNode(2, "versions --json").done())
                 .contains(
-                        "\"canRollBack\":false,\"canRollBackLibrary\":{\"0.5\":true",
+                        "\"canRollBack\":false,\"canRollBackLibrary\":{\"0.6\":true,\"0.5\":true",
                         "\"canRollBackApplication\":false",
                         "[{\"group\":\"main\",\"type\":\"COMMAND_VERSION\",\"version\":2}]");
     }
@@ -136,7 +136,14 @@ class VersionsCommandTest extends HostFixture {
         raft("groups create b --kind greeter --replicas 1").done();
 
         assertThat(awaitVersions("level in use: 3"))
-                .contains("A rollback to 0.5 is", "A rollback to 0.4 is no longer possible")
+                .contains("A rollback to 0.6 is possible", "A rollback to 0.5 is still possible")
+                .contains("The application has made no switch");
+
+        maxFeatureLevel = 4;
+        deploy(RecipeMachine::new);
+
+        assertThat(awaitVersions("level in use: 4"))
+                .contains("A rollback to 0.6 is possible", "A rollback to 0.5 is no longer possible")
                 .contains("The application has made no switch");
     }
 

@@ -31,7 +31,7 @@ public enum LibraryFeature {
     PAUSED_RESTORE(4, "0.6", Part.SERVICES);
 
     /** All releases in their order. The last is this one. */
-    public static final List<String> RELEASES = List.of("0.1", "0.2", "0.3", "0.4", "0.5", "0.6");
+    public static final List<String> RELEASES = List.of("0.1", "0.2", "0.3", "0.4", "0.5", "0.6", "0.7");
 
     public static final int LATEST_LEVEL = highestLevel(any -> true);
 

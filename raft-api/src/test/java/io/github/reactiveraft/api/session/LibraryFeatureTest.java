@@ -36,9 +36,9 @@ class LibraryFeatureTest {
     @Test
     void releasedLevelsAndVersionsStay() {
         assertThat(LibraryFeature.RELEASES.stream().map(LibraryFeature::levelOf))
-                .startsWith(0, 0, 1, 2, 3);
-        assertThat(IntStream.rangeClosed(0, 3).map(Part.SERVICES::versionAt)).containsExactly(1, 1, 2, 3);
-        assertThat(IntStream.rangeClosed(0, 3).map(Part.RECIPES::versionAt)).containsExactly(1, 2, 3, 3);
+                .startsWith(0, 0, 1, 2, 3, 4);
+        assertThat(IntStream.rangeClosed(0, 4).map(Part.SERVICES::versionAt)).containsExactly(1, 1, 2, 3, 4);
+        assertThat(IntStream.rangeClosed(0, 4).map(Part.RECIPES::versionAt)).containsExactly(1, 2, 3, 3, 3);
     }
 
     @Test

@@ -81,8 +81,19 @@ class HostUpgradeIT {
 
     @Test
     void lastReleaseAndThisOneReplayTheJournalsOfEachOther(@TempDir Path directory) throws IOException {
+        start(Release.V0_6, directory);
+
+        assertJournalsAreReplayedBothWays(directory, HOSTING);
+    }
+
+    @Test
+    void release05AndThisOneReplayTheJournalsOfEachOther(@TempDir Path directory) throws IOException {
         start(Release.V0_5, directory);
 
+        assertJournalsAreReplayedBothWays(directory, HELD_AT_THREE);
+    }
+
+    private void assertJournalsAreReplayedBothWays(Path directory, String... options) throws IOException {
         for (String next : List.of(PRESENT, released)) {
             Flux.fromIterable(groups)
                     .flatMap(group -> group.payment().repeat(200))
@@ -91,7 +102,7 @@ class HostUpgradeIT {
             try (Stream<Path> files = Files.walk(directory)) {
                 assertThat(files).anyMatch(file -> file.endsWith("needs-journal"));
             }
-            hosts.startAll(next, HELD_AT_THREE);
+            hosts.startAll(next, options);
             IntStream.range(0, COUNT).forEach(hosts::awaitReady);
             groups.forEach(BankClients::pay);
         }
@@ -99,8 +110,27 @@ class HostUpgradeIT {
         groups.forEach(BankClients::assertNothingIsLostDoubledOrChanged);
     }
 
+    /** Both have the same feature level, so no setting has to keep the way back open. */
     @Test
-    void hostsOfTheLastReleaseAreUpgradedRolledBackAndSwitched(@TempDir Path directory) throws IOException {
+    void hostsOfTheLastReleaseAreUpgradedAndRolledBack(@TempDir Path directory) throws IOException {
+        start(Release.V0_6, directory);
+        groups.forEach(group -> group.awaitCommandVersion(4));
+        CompletableFuture<Void> load = startLoad();
+
+        replace(0, PRESENT, HOSTING);
+        kill(1);
+        replace(1, PRESENT, HOSTING);
+        replace(2, PRESENT, HOSTING);
+        takeSnapshots(1);
+        IntStream.range(0, COUNT).forEach(host -> replace(host, released, HOSTING));
+        hosts.roll(PRESENT, HOSTING);
+        assertEveryHostLeadsEveryGroup();
+
+        finish(load);
+    }
+
+    @Test
+    void hostsOfRelease05AreUpgradedRolledBackAndSwitched(@TempDir Path directory) throws IOException {
         start(Release.V0_5, directory);
         CompletableFuture<Void> load = startLoad();
 

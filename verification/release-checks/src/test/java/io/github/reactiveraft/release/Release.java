@@ -56,6 +56,8 @@ record Release(String commit, List<String> modules) {
 
     static final Release V0_5 = new Release("0a21aa7e", V0_3.modules());
 
+    static final Release V0_6 = new Release("3735d909", V0_3.modules());
+
     /** That of the present code. */
     static final String CLASS_PATH = System.getProperty("java.class.path");
 

@@ -38,6 +38,12 @@ class ReleasedApiIT {
 
     @Test
     void apiOfTheLastReleaseHasNoChanges() throws IOException, NotFoundException {
+        assertNoChangesSince(Release.V0_6);
+    }
+
+    @Test
+    @Tag("sweep")
+    void apiOfRelease05HasNoChanges() throws IOException, NotFoundException {
         assertNoChangesSince(Release.V0_5);
     }
 

@@ -54,6 +54,7 @@ class UpgradeIT {
     private static String third = "";
     private static String fourth = "";
     private static String fifth = "";
+    private static String sixth = "";
 
     @TempDir
     Path directory;
@@ -65,6 +66,7 @@ class UpgradeIT {
         third = Release.classPathWith(Release.V0_3.build(releases));
         fourth = Release.classPathWith(Release.V0_4.build(releases));
         fifth = Release.classPathWith(Release.V0_5.build(releases));
+        sixth = Release.classPathWith(Release.V0_6.build(releases));
     }
 
     @Test
@@ -120,7 +122,7 @@ class UpgradeIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"0.3", "0.4", "0.5"})
+    @ValueSource(strings = {"0.3", "0.4", "0.5", "0.6"})
     void membersAreUpgradedAndRolledBackUnderLoad(String release) throws IOException {
         try (NodeProcesses nodes = new NodeProcesses(directory)) {
             nodes.startAll(classPathOf(release), "--strict-bootstrap");
@@ -157,7 +159,7 @@ class UpgradeIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"0.2", "0.3", "0.4", "0.5"})
+    @ValueSource(strings = {"0.2", "0.3", "0.4", "0.5", "0.6"})
     void backupOfAReleaseIsRestoredOnOneNodeAndTheOthersJoinEmpty(String release) throws IOException {
         try (NodeProcesses nodes = new NodeProcesses(directory)) {
             nodes.startAll(classPathOf(release));
@@ -219,8 +221,8 @@ class UpgradeIT {
     }
 
     private static String classPathOf(String release) {
-        return Objects.requireNonNull(
-                Map.of("0.2", second, "0.3", third, "0.4", fourth, "0.5", fifth).get(release));
+        return Objects.requireNonNull(Map.of("0.2", second, "0.3", third, "0.4", fourth, "0.5", fifth, "0.6", sixth)
+                .get(release));
     }
 
     private ChildProcess load(String name, String classPath, NodeProcesses nodes) {
