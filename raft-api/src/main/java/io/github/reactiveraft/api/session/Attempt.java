@@ -11,7 +11,8 @@ public interface Attempt<R> {
     /**
      * Sends the command once.
      *
-     * @param ticket the same each time, unless the session has ended and the command was certainly not executed in it
+     * @param ticket the same each time, also after a refusal, unless the session has ended and the command was
+     *     certainly not executed in it
      * @return the result; or a {@link RaftException}, {@link RaftException.SessionExpired} among them. Except for
      *     {@link RaftException.OutcomeUnknown}, it must hold for the whole attempt: that the command was definitely not
      *     executed, or was executed and has no result. If an attempt sends several requests, the refusal of one does
