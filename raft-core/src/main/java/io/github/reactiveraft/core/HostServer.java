@@ -300,7 +300,12 @@ public final class HostServer {
         TurnQueue turns = new TurnQueue(threads.loops(), lent == null ? setup.loopCount : 1, setup.node.time);
         HostJournal journal = storage instanceof JournalStorage files
                 ? new HostJournal(
-                        files, serial(threads.journal(), threads)::schedule, turns, setup.node.time, seeds.split())
+                        files,
+                        serial(threads.journal(), threads)::schedule,
+                        turns,
+                        threads::inASecond,
+                        setup.node.time,
+                        seeds.split())
                 : null;
         HostParts parts = new HostParts(
                 settings,

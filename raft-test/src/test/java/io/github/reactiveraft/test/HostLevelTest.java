@@ -71,6 +71,7 @@ class HostLevelTest {
 
         assertThat(done).isCompletedWithValue(400L);
         assertThat(busy.simulator().host("h1").directory().journal().disk().names(""))
+                .filteredOn(name -> name.startsWith("journal-"))
                 .hasSize(levelOfOneHost == 3 ? 1 : 0);
     }
 }

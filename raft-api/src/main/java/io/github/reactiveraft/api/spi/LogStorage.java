@@ -18,7 +18,7 @@ public interface LogStorage {
 
     /**
      * Locks the data, reads it, or creates it if there is none. An incomplete write at the end, as a power cut leaves
-     * it, is dropped: it was never acknowledged.
+     * it, is dropped.
      *
      * <p>If other damage has destroyed entries, the log ends before the first lost one, and {@link Recovered#lastKnown}
      * names the last entry that it had, or a later one, at every open until the log reaches that far again. Damage that
@@ -47,6 +47,15 @@ public interface LogStorage {
      * @throws StorageException if the disk fails; only {@link #close} may follow. A full disk is not an error here
      */
     default void prepareAhead() {}
+
+    /**
+     * Records how far the log is durable, apart from the log itself, so that the next {@link #open} can tell damage to
+     * its end from an incomplete write. Called within about a second after each write, and at most once a second,
+     * possibly after {@link #close}. The next write waits for it, so it should leave slow work to another thread.
+     *
+     * @throws StorageException if the disk fails; only {@link #close} may follow. A full disk is not an error here
+     */
+    default void recordLastSync() {}
 
     /**
      * Reads entries from an index on, as many as fit into {@code maxBytes} but at least one. An implementation may

@@ -13,7 +13,9 @@ import io.github.reactiveraft.api.spi.LogStorage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Collections;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -103,6 +105,18 @@ class GoldenFilesTest {
         requireSame(directory.resolve("changed"), VERSION_2);
     }
 
+    @Test
+    void recordOfTheLastSyncKeepsItsBytes() throws IOException {
+        GoldenFiles.write(directory);
+
+        byte[] record = Files.readAllBytes(directory.resolve("last-sync"));
+
+        assertThat(HexFormat.of().formatHex(record, 0, 72))
+                .isEqualTo("4652414653594e31010000006ec9420a30000000c9777be6" + "e0bd79358b674523e0bd79358b674523"
+                        + "02000000000000002d06000000000000" + "03000000000000000600000000000000");
+        assertThat(Arrays.copyOfRange(record, 72, record.length)).isEqualTo(new byte[4096 - 72]);
+    }
+
     private LogStorage copyOf(Path golden) throws IOException {
         for (String name : names(golden)) {
             Files.copy(golden.resolve(name), directory.resolve(name));
@@ -119,6 +133,7 @@ class GoldenFilesTest {
     }
 
     private static void requireSame(Path written, Path golden) throws IOException {
+        Files.delete(written.resolve("last-sync"));
         assertThat(names(written)).isEqualTo(names(golden));
         for (String name : names(golden)) {
             assertThat(written.resolve(name)).hasSameBinaryContentAs(golden.resolve(name));

@@ -159,6 +159,7 @@ class SnapshotInspectionTest {
     void logThatWasToBeReplacedBySnapshotCountsForNothing() throws IOException {
         write();
         Files.delete(file(SECOND));
+        Files.delete(file("last-sync"));
 
         StorageInspection inspection = inspected(
                 StorageVerdict.CLEAN,

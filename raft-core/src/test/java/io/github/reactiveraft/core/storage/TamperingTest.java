@@ -94,7 +94,13 @@ class TamperingTest {
 
     private static StorageFinding torn(String file, long offset, long byteCount) {
         return new StorageFinding(
-                StorageVerdict.TORN_TAIL, file, offset, byteCount, "a torn write, which was never acknowledged", 0, 0);
+                StorageVerdict.TORN_TAIL,
+                file,
+                offset,
+                byteCount,
+                "a torn write: nothing shows that it was synced",
+                0,
+                0);
     }
 
     /** The entries that can be read; the stream must fail behind them if a node would not start. */
@@ -199,7 +205,16 @@ class TamperingTest {
     }
 
     @Test
+    void lastWriteThatLacksItsEndIsDamagedIfItsSyncWasRecorded() throws IOException {
+        DirectoryBytes.zero(file(SECOND), 1_540, 4_096);
+
+        String what = "no valid frame, though the file last-sync says that one was synced";
+        inspected(StorageVerdict.DOUBTFUL, recovering(SECOND, 1483, 98, what, 6, 6));
+    }
+
+    @Test
     void lastWriteThatLacksItsEndIsTornAndCostsItsEntries() throws IOException {
+        Files.delete(file("last-sync"));
         DirectoryBytes.zero(file(SECOND), 1_540, 4_096);
 
         StorageInspection inspection = inspected(StorageVerdict.TORN_TAIL, torn(SECOND, 1483, 57));

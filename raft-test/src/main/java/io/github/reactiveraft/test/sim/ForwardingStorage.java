@@ -37,6 +37,11 @@ abstract class ForwardingStorage implements LogStorage, ErasableLog {
     }
 
     @Override
+    public void recordLastSync() {
+        storage.recordLastSync();
+    }
+
+    @Override
     public EntryBatch read(long fromIndex, int maxBytes) {
         return storage.read(fromIndex, maxBytes);
     }

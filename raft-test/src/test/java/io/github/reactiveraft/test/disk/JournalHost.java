@@ -55,6 +55,7 @@ final class JournalHost implements JournalDirectories, NodeTime {
     private final RandomGenerator random;
     private final Queue<Runnable> thread = new ArrayDeque<>();
     private final Queue<Runnable> loops = new ArrayDeque<>();
+    private final Queue<Runnable> timers = new ArrayDeque<>();
     private HostJournal journal;
     private final int journalBytes;
     long nanos;
@@ -197,6 +198,7 @@ final class JournalHost implements JournalDirectories, NodeTime {
     /** Ends the process, and begins a new one on what it leaves of each disk. The logs are not open yet. */
     HostJournal restart(UnaryOperator<CrashDisk> end) {
         queues().forEach(Queue::clear);
+        timers.clear();
         lastOperation = Long.MAX_VALUE;
         journals = end.apply(journals);
         for (Log log : logs) {
@@ -205,7 +207,7 @@ final class JournalHost implements JournalDirectories, NodeTime {
             log.storage = null;
         }
         disks().forEach(disk -> disk.guard(() -> operationCount++ < lastOperation));
-        journal = new HostJournal(this, thread::add, loops::add, this, random);
+        journal = new HostJournal(this, thread::add, loops::add, timers::add, this, random);
         journal.belongTo(1);
         return journal;
     }
@@ -236,6 +238,9 @@ final class JournalHost implements JournalDirectories, NodeTime {
                 assertThat(failure.reason()).isIn(StorageException.Reason.IO, StorageException.Reason.FULL);
                 log.close();
             }
+            if (step % 7 == 0) {
+                passSecond();
+            }
             if (step % 10 == 0) {
                 cleanUp(logs.stream().allMatch(each -> each.storage != null));
             }
@@ -252,6 +257,21 @@ final class JournalHost implements JournalDirectories, NodeTime {
         logs.stream().filter(log -> !log.isStalled).forEach(log -> log.append(payloadBytes));
         finishTasks();
         assertThat(logs).noneMatch(log -> log.isWriting);
+    }
+
+    /** The journal and the logs record their last syncs. A log whose disk fails is closed. */
+    void passSecond() {
+        for (int count = timers.size(); count > 0; count--) {
+            timers.remove().run();
+        }
+        for (Log log : logs) {
+            try {
+                Optional.ofNullable(log.storage).ifPresent(FileLogStorage::recordLastSync);
+            } catch (StorageException failure) {
+                assertThat(failure.reason()).isEqualTo(StorageException.Reason.IO);
+                log.close();
+            }
+        }
     }
 
     void finishTasks() {

@@ -93,6 +93,9 @@ class PowerCutTest {
                 possible = List.of(before.after(next));
                 storage.prepareAhead();
                 storage.releaseBuffers();
+                if (call % 2 == 0) {
+                    storage.recordLastSync();
+                }
                 if (script.nextInt(5) == 0) {
                     storage.close();
                     storage = storage();

@@ -256,6 +256,7 @@ class RotTest {
                 .filter(name -> name.startsWith("segment"))
                 .reduce((before, last) -> last)
                 .orElseThrow());
+        needed.remove("last-sync");
 
         for (String name : needed) {
             CrashDisk incomplete = disk.copy();

@@ -33,7 +33,7 @@ import java.util.regex.Pattern;
 final class SnapshotRun {
 
     private static final Pattern TIDY =
-            Pattern.compile("lock|identity|state|segment-\\d+-\\d+\\.log|snapshot-\\d+-\\d+\\.snap");
+            Pattern.compile("lock|identity|last-sync|state|segment-\\d+-\\d+\\.log|snapshot-\\d+-\\d+\\.snap");
 
     private final int segmentBytes;
     private CrashDisk disk;

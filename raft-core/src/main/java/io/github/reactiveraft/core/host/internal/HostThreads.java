@@ -65,6 +65,11 @@ public record HostThreads(
                         .forEach(ThreadPoolExecutor::shutdown));
     }
 
+    /** Runs blocking work a second from now, unless the threads have ended by then. */
+    public void inASecond(Runnable work) {
+        loops.schedule(() -> io.schedule(work), 1, TimeUnit.SECONDS);
+    }
+
     /** The queue holds one task of each group at most. */
     private static ThreadPoolExecutor pool(String name, int count) {
         return new ThreadPoolExecutor(

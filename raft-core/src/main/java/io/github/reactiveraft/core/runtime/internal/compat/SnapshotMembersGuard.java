@@ -125,6 +125,11 @@ public final class SnapshotMembersGuard implements LogStorage {
     }
 
     @Override
+    public void recordLastSync() {
+        storage.recordLastSync();
+    }
+
+    @Override
     public EntryBatch read(long fromIndex, int maxBytes) {
         return storage.read(fromIndex, maxBytes);
     }

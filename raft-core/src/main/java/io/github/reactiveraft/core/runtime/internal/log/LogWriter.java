@@ -14,6 +14,7 @@ import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.group.SpeedMeter;
 import io.github.reactiveraft.core.runtime.internal.loop.DrainLoop;
 import io.github.reactiveraft.core.runtime.internal.loop.Stopwatch;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -37,6 +38,7 @@ import reactor.core.scheduler.Scheduler;
 public final class LogWriter {
 
     private static final int GROUP_COUNT = 4_096;
+    private static final Duration RECORD_DELAY = Duration.ofSeconds(1);
 
     private final LogStorage storage;
     private final IoLane io;
@@ -48,11 +50,13 @@ public final class LogWriter {
     private final WriteSizer sizer;
     private final Queue<Persist> queue = new ConcurrentLinkedQueue<>();
     private final DrainLoop drain = new DrainLoop();
+    private final DrainLoop records = new DrainLoop();
 
     private volatile List<Persist> writing = List.of();
 
     private volatile long groupBytes = WriteSizer.MAX_BYTES;
     private volatile boolean isSlow;
+    private volatile boolean isRecordDue;
 
     /**
      * @param stopwatch times each call of the storage, which leaves out the wait for the io thread
@@ -104,6 +108,20 @@ public final class LogWriter {
         return drain.rounds(this::writeGroup, () -> !queue.isEmpty());
     }
 
+    /**
+     * Lets the storage record its last sync: once a second while it is written, and once when the writes have stopped.
+     * It emits nothing, and has no timer while the log is idle.
+     */
+    public Flux<Void> syncRecords() {
+        return records.rounds(
+                () -> isRecordDue ? Mono.delay(RECORD_DELAY, loop).then(io.run(this::recordLastSync)) : Mono.empty());
+    }
+
+    private void recordLastSync() {
+        isRecordDue = false;
+        storage.recordLastSync();
+    }
+
     private Flux<List<Persist>> writeGroup() {
         List<Persist> group = takeGroup();
         if (group.isEmpty()) {
@@ -151,6 +169,10 @@ public final class LogWriter {
         groupBytes = sizer.next(bytes, nanos);
         isSlow = sizer.isSlow();
         speed.wrote(nanos);
+        if (!isRecordDue) {
+            isRecordDue = true;
+            records.wake();
+        }
     }
 
     /**

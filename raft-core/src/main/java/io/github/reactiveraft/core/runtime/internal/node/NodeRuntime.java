@@ -156,6 +156,7 @@ public final class NodeRuntime<C, Q, R> {
 
     private void run() {
         loop.follow(replication.writer.durable(), effects::durable);
+        loop.follow(replication.writer.syncRecords(), never -> {});
         loop.follow(loop.views(), publisher::stepped);
         loop.follow(loop.milestones().distinctUntilChanged(RaftView::memberships), this::locate);
         loop.follow(replication.disk.changes(), publisher::disk);

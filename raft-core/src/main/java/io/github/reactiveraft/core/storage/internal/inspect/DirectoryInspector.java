@@ -22,6 +22,7 @@ import io.github.reactiveraft.core.storage.internal.file.ForcedRecoveryFile;
 import io.github.reactiveraft.core.storage.internal.file.HardStateFile;
 import io.github.reactiveraft.core.storage.internal.file.HardStateSlot;
 import io.github.reactiveraft.core.storage.internal.file.IdentityFile;
+import io.github.reactiveraft.core.storage.internal.file.LastSync;
 import io.github.reactiveraft.core.storage.internal.file.MissingTailFile;
 import io.github.reactiveraft.core.storage.internal.file.ReadOnlyDisk;
 import io.github.reactiveraft.core.storage.internal.file.StorageErrors;
@@ -226,7 +227,7 @@ public final class DirectoryInspector implements Closeable {
         if (identity != null && slot != null) {
             readJournal(names, identity, slot.incarnation());
         }
-        log.inspect(names, owner, snapshots.newest(), snapshots.isAnyDamaged(), replay);
+        log.inspect(names, owner, snapshots, replay, lastSync(slot));
         boolean isAlone = identity != null
                 && log.isAlone(identity.owner().node(), snapshots.membership(identity.initialMembers()));
         StorageVerdict loss = isAlone ? StorageVerdict.CORRUPT : StorageVerdict.DOUBTFUL;
@@ -271,6 +272,10 @@ public final class DirectoryInspector implements Closeable {
                 snapshots.snapshots(),
                 log.log(lastKnown),
                 findings.all());
+    }
+
+    private LastSync lastSync(@Nullable HardStateSlot slot) throws IOException {
+        return slot == null ? LastSync.NONE : LastSync.read(disk, LastSync.NAME, JournalMark.logOf(slot.incarnation()));
     }
 
     private EntryId latestMissing(List<EntryId> claims) {

@@ -9,6 +9,7 @@ import io.github.reactiveraft.core.storage.InspectedLog;
 import io.github.reactiveraft.core.storage.InspectedSegment;
 import io.github.reactiveraft.core.storage.StorageVerdict;
 import io.github.reactiveraft.core.storage.internal.file.FileOwner;
+import io.github.reactiveraft.core.storage.internal.file.LastSync;
 import io.github.reactiveraft.core.storage.internal.file.StorageErrors;
 import io.github.reactiveraft.core.storage.internal.journal.JournalReplay;
 import io.github.reactiveraft.core.storage.internal.log.FrameRun;
@@ -86,12 +87,16 @@ final class LogInspector implements Closeable, LogScan.Report {
      * Reads all segments.
      *
      * @param owner the expected owner, or null to use that of the first readable segment
-     * @param snapshot the last entry of the newest adopted snapshot, {@link EntryId#NONE} if there is none
-     * @param isSuspect whether a start would find a damaged snapshot
+     * @param snapshots already read
      */
     void inspect(
-            List<String> names, @Nullable FileOwner owner, EntryId snapshot, boolean isSuspect, JournalReplay replay)
+            List<String> names,
+            @Nullable FileOwner owner,
+            SnapshotInspector snapshots,
+            JournalReplay replay,
+            LastSync lastSync)
             throws IOException {
+        EntryId snapshot = snapshots.newest();
         List<String> found = Segment.inOrder(names);
         if (found.isEmpty()) {
             findings.refuse("", 0, 0, StorageErrors.corrupt(disk.locate(""), 0, "the log is missing"));
@@ -115,10 +120,12 @@ final class LogInspector implements Closeable, LogScan.Report {
         start = sequences.get(first);
         LogScan reading = new LogScan(index, snapshot, opened.get(first), Integer.MAX_VALUE, this);
         scan = reading;
-        if (isSuspect) {
+        if (snapshots.isAnyDamaged()) {
             reading.suspect();
         }
-        reading.read(opened.subList(first, opened.size()), replay.synced());
+        // A file that cannot be opened is reported as such, and not also as missing.
+        LastSync recorded = opened.size() == found.size() ? lastSync : LastSync.NONE;
+        reading.read(opened.subList(first, opened.size()), replay.synced(), recorded);
     }
 
     /** Opens a segment, or reports why a node could not. */
@@ -163,7 +170,7 @@ final class LogInspector implements Closeable, LogScan.Report {
 
     @Override
     public void torn(Segment segment, long from, long upTo, long lastIndex) {
-        String what = "a torn write, which was never acknowledged";
+        String what = "a torn write: nothing shows that it was synced";
         findings.note(StorageVerdict.TORN_TAIL, segment.name(), from, upTo - from, what);
     }
 

@@ -38,6 +38,7 @@ public final class HostJournal {
     private final Disk disk;
     private final Executor thread;
     private final Executor loops;
+    private final Executor inASecond;
     private final NodeTime time;
     private final RandomGenerator random;
     private final JournalReader reader;
@@ -53,13 +54,20 @@ public final class HostJournal {
     /**
      * @param thread runs one task at a time, which may block
      * @param loops runs a task after the turns of groups that are waiting
+     * @param inASecond runs a task a second later, on another thread that may block
      */
     public HostJournal(
-            JournalDirectories storage, Executor thread, Executor loops, NodeTime time, RandomGenerator random) {
+            JournalDirectories storage,
+            Executor thread,
+            Executor loops,
+            Executor inASecond,
+            NodeTime time,
+            RandomGenerator random) {
         this.storage = storage;
         this.disk = storage.journalDirectory();
         this.thread = thread;
         this.loops = loops;
+        this.inASecond = inASecond;
         this.time = time;
         this.random = random;
         this.reader = new JournalReader(disk, this::isWritten);
@@ -115,8 +123,8 @@ public final class HostJournal {
             long id = random.nextLong() ^ time.wallMillis();
             if (!disk.list("").contains(JournalFile.nameOf(id))) {
                 creating = JournalFile.nameOf(id);
-                writers.add(new JournalWriter(
-                        new JournalFile(disk, id, host, storage.journalBytes()), thread, loops, time));
+                JournalFile file = new JournalFile(disk, id, host, storage.journalBytes());
+                writers.add(new JournalWriter(file, new JournalSyncRecorder(disk, id, inASecond), thread, loops, time));
             }
         } catch (IOException failure) {
             LOG.warn(

@@ -33,7 +33,7 @@ public record JournalMark(long journalId, int journalBytes, long log) {
     }
 
     /** The same for the start before this one. */
-    static long logBefore(Incarnation start) {
+    public static long logBefore(Incarnation start) {
         return 31 * start.drawn() + start.previous();
     }
 

@@ -8,6 +8,7 @@ import io.github.reactiveraft.core.storage.DiskFullException;
 import io.github.reactiveraft.core.storage.SystemDisk;
 import io.github.reactiveraft.core.storage.internal.file.AtomicFile;
 import io.github.reactiveraft.core.storage.internal.file.IdentityFile;
+import io.github.reactiveraft.core.storage.internal.file.LastSync;
 import io.github.reactiveraft.core.storage.internal.file.TolerantFile;
 import io.github.reactiveraft.core.storage.internal.log.EncodedFrames;
 import io.github.reactiveraft.core.storage.internal.log.Segment;
@@ -177,12 +178,12 @@ public final class JournalReader {
     private synchronized JournalScan scan(TolerantFile file, JournalMark mark) throws IOException {
         if (isWritten.test(mark.journalName())) {
             // Only an old copy of a directory asks for such a file.
-            return new JournalScan(file, mark);
+            return newScan(file, mark);
         }
         ScanKey key = new ScanKey(mark.journalId(), mark.journalBytes(), file.size());
         JournalScan scan = scans.get(key);
         if (scan == null) {
-            scan = new JournalScan(file, mark);
+            scan = newScan(file, mark);
             scans.put(key, scan);
             file.firstUnreadable(0, key.fileBytes())
                     .ifPresent(position -> LOG.warn(
@@ -191,6 +192,12 @@ public final class JournalReader {
                             journals.locate(mark.journalName())));
         }
         return scan;
+    }
+
+    /** Reads the record of the last sync first, because the journal may grow meanwhile. */
+    private JournalScan newScan(TolerantFile file, JournalMark mark) throws IOException {
+        LastSync recorded = LastSync.read(journals, JournalSyncRecorder.nameFor(mark.journalName()), mark.journalId());
+        return new JournalScan(file, mark, recorded.position());
     }
 
     /** Frees the memory, and lets later starts see a file that an operator has replaced. */

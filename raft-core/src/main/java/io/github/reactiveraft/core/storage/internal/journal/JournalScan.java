@@ -40,7 +40,8 @@ final class JournalScan {
     /** Offsets at which any log may have lost acknowledged records. */
     record Gap(long from, long before) {}
 
-    JournalScan(TolerantFile file, JournalMark mark) throws IOException {
+    /** @param recordedEnd the offset up to which another file proves that the journal was synced */
+    JournalScan(TolerantFile file, JournalMark mark, long recordedEnd) throws IOException {
         ringBytes = mark.journalBytes();
         List<JournalRecord> headers = headers(file, mark.journalId());
         if (headers.isEmpty()) {
@@ -59,14 +60,18 @@ final class JournalScan {
         // A bad sector may have held the proof that the last batch was synced.
         boolean isEndUnreadable =
                 isTorn && isUnreadable(file, newest.syncedUpTo(), newest.end(), JournalRecord.HEADER_BYTES);
-        syncedUpTo = isEndUnreadable ? newest.end() : newest.syncedUpTo();
+        syncedUpTo = Math.max(recordedEnd, isEndUnreadable ? newest.end() : newest.syncedUpTo());
         SortedMap<Long, Long> known = new TreeMap<>();
         headers.forEach(header -> known.put(header.offset(), header.end()));
         firstLostHeader = gapsIn(known).stream().mapToLong(Gap::from).findFirst();
         collect(file, headers, known);
         gapsIn(known).forEach(gap -> lastGap = gap);
+        long endOfBatches = isTorn ? newest.end() : newest.offset();
         if (file.size() != ringBytes) {
             lastGap = new Gap(file.size(), Long.MAX_VALUE);
+        } else if (endOfBatches < recordedEnd) {
+            // The record is only a lower bound, so any later batch may be lost too.
+            lastGap = new Gap(endOfBatches, Long.MAX_VALUE);
         } else if (isTorn && mayHideBatch(file, newest.end())) {
             lastGap = new Gap(newest.end(), Long.MAX_VALUE);
         }
@@ -91,7 +96,7 @@ final class JournalScan {
         return hasSummaries && lastGap == null && ringBytes == createdBytes;
     }
 
-    /** If this is false, the record may be torn, and then was never acknowledged. */
+    /** If this is false, nothing shows that the record was synced, so it may be torn. */
     boolean wasSynced(JournalRecord header) {
         return header.offset() < syncedUpTo;
     }

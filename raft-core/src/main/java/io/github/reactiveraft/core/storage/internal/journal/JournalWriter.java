@@ -32,6 +32,7 @@ public final class JournalWriter {
     private static final Logger LOG = LoggerFactory.getLogger(JournalWriter.class);
 
     private final JournalFile file;
+    private final JournalSyncRecorder recorder;
     private final Executor thread;
     private final Executor loops;
     private final NodeTime time;
@@ -50,7 +51,8 @@ public final class JournalWriter {
     private boolean isWriting;
     private volatile boolean isRetired;
 
-    JournalWriter(JournalFile file, Executor thread, Executor loops, NodeTime time) {
+    JournalWriter(JournalFile file, JournalSyncRecorder recorder, Executor thread, Executor loops, NodeTime time) {
+        this.recorder = recorder;
         this.time = time;
         this.file = file;
         this.thread = thread;
@@ -202,6 +204,9 @@ public final class JournalWriter {
         boolean isDurable = attempt(() -> file.sync(batch));
         OptionalLong took = isDurable ? OptionalLong.of(time.nanos() - begunAt) : OptionalLong.empty();
         loops.execute(() -> batch.writes().forEach(write -> write.onEnd().accept(took)));
+        if (isDurable) {
+            recorder.onSynced(batch.end(), this::attempt);
+        }
         overdue().forEach(lease -> lease.checkpoint.run());
         if (hasMore()) {
             thread.execute(this::writeBatch);
@@ -259,7 +264,11 @@ public final class JournalWriter {
             isRetired = true;
         }
         try {
-            file.close();
+            try {
+                file.close();
+            } finally {
+                recorder.close(!remaining.isEmpty());
+            }
         } catch (IOException failure) {
             LOG.warn("Closing {} was not complete; nothing is lost", name(), failure);
         }

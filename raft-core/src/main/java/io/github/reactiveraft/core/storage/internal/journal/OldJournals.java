@@ -74,6 +74,7 @@ final class OldJournals {
                     unknown.add(disk.locate(name));
                 }
             }
+            JournalSyncRecorder.deleteOrphans(disk);
             kept = new KeptJournals(List.copyOf(unknown), doAllServe);
         } catch (IOException | DirectoryIteratorException failure) {
             mayExist = true;

@@ -41,17 +41,22 @@ public final class LogAppender {
     private long position;
     private long groupStart;
     private boolean isMarkedSynced;
+    private LogPosition synced;
 
     /** Whether a journal has made frames of the current group durable, so that they may be acknowledged. */
     private boolean isJournaled;
 
-    /** @param end everything up to there is durable */
+    /**
+     * @param end everything up to there is durable
+     * @param synced the end of the valid entries, which is earlier if the segment takes no more frames
+     */
     public LogAppender(
             Disk disk,
             BackgroundWork background,
             LogIndex index,
             List<Segment> segments,
             SegmentScan.End end,
+            LogPosition synced,
             SegmentSizes lengths) {
         this.disk = disk;
         this.index = index;
@@ -64,6 +69,12 @@ public final class LogAppender {
         this.position = end.position();
         this.groupStart = end.position();
         this.isMarkedSynced = end.isMarkedSynced();
+        this.synced = synced;
+    }
+
+    /** How far the segments are durable by their own syncs. */
+    public LogPosition synced() {
+        return synced;
     }
 
     /** An empty plan of the next writes, for {@link #prepare}. */
@@ -186,6 +197,7 @@ public final class LogAppender {
     private void sync() throws IOException {
         flush();
         segment.file().force();
+        synced = LogPosition.endOfEntries(segment, position, isMarkedSynced);
         isJournaled = false;
         groupStart = position;
         if (buffer.limit() > BUFFER_BYTES) {

@@ -13,9 +13,9 @@ import org.jspecify.annotations.Nullable;
  * Finds frames in one segment at a time, and tells a torn write from damage.
  *
  * <p>Frames are written in groups. One sync makes a group durable before the next one begins, and every frame names the
- * start of its group. So a power cut can tear only the last group, which was not acknowledged. Invalid bytes may be a
- * torn write if neither a frame of a later group nor another segment follows; then they are removed. Otherwise they had
- * been synced, and may have been acknowledged. So they are damage, and are never removed.
+ * start of its group. So a power cut can tear only the last group. As far as the segments can tell, invalid bytes may
+ * be a torn write if neither a frame of a later group nor another segment follows. Otherwise they had been synced, and
+ * may have been acknowledged. So they are damage, and are never removed.
  */
 public final class SegmentScan {
 

@@ -205,6 +205,7 @@ public final class FileLogStorage implements LogStorage, WatchedDirectory, Journ
                 change(() -> {
                     Objects.requireNonNull(log).prepareAhead();
                     use.leave();
+                    record(Objects.requireNonNull(log));
                 });
             } catch (StorageException failure) {
                 LOG.error("{} cannot be synced, so its replica stops when it is next used", directory(), failure);
@@ -237,6 +238,23 @@ public final class FileLogStorage implements LogStorage, WatchedDirectory, Journ
                 journal.onSynced();
             }
         });
+    }
+
+    @Override
+    public void recordLastSync() {
+        OpenLog open = log;
+        if (open != null && !failed) {
+            change(() -> record(open));
+        }
+    }
+
+    /**
+     * The file is opened by its name, so it must not be written if another directory has taken the place of this one.
+     */
+    private void record(OpenLog open) throws IOException {
+        if (deletedFiles.isInPlace()) {
+            open.recordLastSync();
+        }
     }
 
     @Override
@@ -347,6 +365,9 @@ public final class FileLogStorage implements LogStorage, WatchedDirectory, Journ
                 if (journal != null) {
                     journal.leave();
                 }
+                if (deletedFiles.isInPlace()) {
+                    open.recordClose();
+                }
             });
         }
         release();
@@ -359,6 +380,7 @@ public final class FileLogStorage implements LogStorage, WatchedDirectory, Journ
         }
         if (log != null) {
             quietly(log::stopBackground);
+            quietly(log::stopRecording);
             log.snapshots().close();
             log = null;
         }

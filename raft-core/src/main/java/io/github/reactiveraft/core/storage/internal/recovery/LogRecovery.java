@@ -6,11 +6,13 @@ import io.github.reactiveraft.api.spi.StorageException;
 import io.github.reactiveraft.core.storage.Disk;
 import io.github.reactiveraft.core.storage.internal.file.AtomicFile;
 import io.github.reactiveraft.core.storage.internal.file.ForcedRecoveryFile;
+import io.github.reactiveraft.core.storage.internal.file.LastSync;
 import io.github.reactiveraft.core.storage.internal.file.MissingTailFile;
 import io.github.reactiveraft.core.storage.internal.journal.JournalMark;
 import io.github.reactiveraft.core.storage.internal.journal.JournalReplay;
 import io.github.reactiveraft.core.storage.internal.journal.ReplayedFile;
 import io.github.reactiveraft.core.storage.internal.log.LogIndex;
+import io.github.reactiveraft.core.storage.internal.log.LogPosition;
 import io.github.reactiveraft.core.storage.internal.log.Segment;
 import io.github.reactiveraft.core.storage.internal.log.SegmentHeader;
 import io.github.reactiveraft.core.storage.internal.log.SegmentReadBuffer;
@@ -46,6 +48,7 @@ final class LogRecovery {
     private final RecoveryReport report;
     private EntryId lastKnown = EntryId.NONE;
     private List<LogIndex> stranded = List.of();
+    private LogPosition endOfEntries = new LogPosition(0, 0);
 
     /** @param index empty; receives the recovered log */
     LogRecovery(Disk disk, OpenDirectoryFiles files, LogIndex index, int entryBytes, JournalReplay replay) {
@@ -74,8 +77,11 @@ final class LogRecovery {
         if (isSuspect) {
             scan.suspect();
         }
-        scan.read(files.segments().subList(leftOverCount, files.segments().size()), replay.synced());
+        LastSync lastSync = LastSync.read(
+                disk, LastSync.NAME, JournalMark.logOf(files.state().incarnation()));
+        scan.read(files.segments().subList(leftOverCount, files.segments().size()), replay.synced(), lastSync);
         SegmentScan.End end = scan.end();
+        endOfEntries = scan.endOfEntries();
         findLastKnown(scan);
         // Comes first, because later steps may need the space.
         deleteTemporary();
@@ -90,9 +96,9 @@ final class LogRecovery {
             report.badSectors(files.lastSegment());
             end = full;
         }
-        // No frame can follow here to take over what the journal has proved.
-        boolean restsOnJournal = end.equals(full) && replay.synced().position() > 0;
-        if ((isSuspect && isDamagedAtItsEnd(end)) || (restsOnJournal && index.contains(snapshot))) {
+        // No frame can follow here to take over what the journal or the record of the last sync has proved.
+        boolean restsOnOtherFile = end.equals(full) && (replay.synced().position() > 0 || scan.restsOnLastSync());
+        if ((isSuspect && isDamagedAtItsEnd(end)) || (restsOnOtherFile && index.contains(snapshot))) {
             end = continueInNewSegment(segmentBytes);
         }
         files.snapshots().putAside(disk);
@@ -108,6 +114,11 @@ final class LogRecovery {
             MissingTailFile.delete(disk);
         }
         return end;
+    }
+
+    /** See {@link LogScan#endOfEntries}; durable after {@link #run}. */
+    LogPosition endOfEntries() {
+        return endOfEntries;
     }
 
     /** The last entry that the log had, or a later one, if damage removed any; else {@link EntryId#NONE}. */
@@ -208,7 +219,8 @@ final class LogRecovery {
 
     /**
      * Continues in a new segment. The last one ends in damage that would look like a torn write, if there were no
-     * damaged snapshot or no journal. That file is about to go; from then on, the following segment proves the damage.
+     * damaged snapshot, journal or record of the last sync. That file is about to go or change; from then on, the
+     * following segment proves the damage.
      */
     private SegmentScan.End continueInNewSegment(int segmentBytes) throws IOException {
         SegmentHeader before = files.lastSegment().header();

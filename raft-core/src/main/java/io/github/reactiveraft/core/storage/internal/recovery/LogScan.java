@@ -4,10 +4,12 @@ import io.github.reactiveraft.api.model.EntryBatch;
 import io.github.reactiveraft.api.model.EntryId;
 import io.github.reactiveraft.api.spi.StorageException;
 import io.github.reactiveraft.api.spi.StorageException.Reason;
+import io.github.reactiveraft.core.storage.internal.file.LastSync;
 import io.github.reactiveraft.core.storage.internal.file.StorageErrors;
 import io.github.reactiveraft.core.storage.internal.journal.SyncedEnd;
 import io.github.reactiveraft.core.storage.internal.log.Frame;
 import io.github.reactiveraft.core.storage.internal.log.LogIndex;
+import io.github.reactiveraft.core.storage.internal.log.LogPosition;
 import io.github.reactiveraft.core.storage.internal.log.Segment;
 import io.github.reactiveraft.core.storage.internal.log.SegmentDamage;
 import io.github.reactiveraft.core.storage.internal.log.SegmentHeader;
@@ -32,6 +34,9 @@ public final class LogScan {
     private boolean isLossUnknown;
     private SegmentScan.End end;
     private SyncedEnd synced = SyncedEnd.NONE;
+    private LastSync lastSync = LastSync.NONE;
+    private boolean restsOnLastSync;
+    private LogPosition endOfEntries = new LogPosition(0, 0);
     private boolean isSuspect;
 
     /** The damage at which the valid entries end, while the log is not connected. */
@@ -40,7 +45,7 @@ public final class LogScan {
     /** Receives everything unusual. */
     public interface Report {
         /**
-         * The log ends with a torn write, which was never acknowledged.
+         * The log ends with what looks like a torn write: nothing shows that it was synced.
          *
          * @param from the first byte of it
          */
@@ -80,6 +85,16 @@ public final class LogScan {
         return end;
     }
 
+    /** Where the valid entries end in the last segment; position 0 if it has none, or if they end at damage. */
+    LogPosition endOfEntries() {
+        return endOfEntries;
+    }
+
+    /** Whether valid entries end at damage that only the record of the last sync shows. */
+    boolean restsOnLastSync() {
+        return restsOnLastSync;
+    }
+
     /** Whether the valid entries end at damage to the journal. */
     public boolean endsAtJournalDamage() {
         return !log.isConnected() && synced.isCause(firstLoss);
@@ -90,9 +105,10 @@ public final class LogScan {
         isSuspect = true;
     }
 
-    /** Reads the segments, given what a journal proves about the last one. */
-    public void read(List<Segment> segments, SyncedEnd journaled) throws IOException {
+    /** Reads the segments, given what a journal and the record of the last sync prove about the last one. */
+    public void read(List<Segment> segments, SyncedEnd journaled, LastSync recorded) throws IOException {
         synced = journaled;
+        lastSync = recorded;
         SegmentSequence before = SegmentSequence.of(segments.get(0).header());
         start(segments.get(0), before.missing(segments.get(0).path(), snapshot));
         read(segments.get(0), segments.size() == 1);
@@ -144,6 +160,14 @@ public final class LogScan {
         if (beyond != null) {
             disconnect(segment, end.position(), 0, beyond);
         }
+        if (lastSync.segment() > segment.header().number()) {
+            String what = "the log ends without a file number " + lastSync.segment();
+            disconnect(segment, end.position(), 0, provenByLastSync(segment, end.position(), what));
+            endedWithIfKnown(closedWith());
+        }
+        if (log.isConnected()) {
+            endOfEntries = LogPosition.endOfEntries(segment, end.position(), end.isMarkedSynced());
+        }
         if (isLossUnknown) {
             report.lost(log.isConnected() ? 0 : log.expectedIndex(), 0);
         }
@@ -177,13 +201,13 @@ public final class LogScan {
         long position = segment.dataStart();
         end = new SegmentScan.End(position, position, false);
         long garbageEnd = -1;
-        long syncedEnd = last ? Math.min(synced.position(), segment.size()) : 0;
+        long syncedEnd = last ? Math.min(Math.max(synced.position(), recordedEnd(segment)), segment.size()) : 0;
         while (true) {
-            if (last
-                    && position == synced.position()
-                    && log.lastEntry() == null
-                    && !synced.last().equals(EntryId.NONE)) {
-                endedWith(synced.last());
+            if (last && position == synced.position()) {
+                endedWithIfKnown(synced.last());
+            }
+            if (last && position == recordedEnd(segment)) {
+                endedWithIfKnown(closedWith());
             }
             Frame frame = frames.frameAt(position);
             if (frame != null && end.isFollowedBy(frame)) {
@@ -217,19 +241,36 @@ public final class LogScan {
         }
     }
 
-    /** Names the damaged file, if a frame is invalid that the journal proves to have been durable. */
+    /** How far the record of the last sync proves that this segment was durable. */
+    private long recordedEnd(Segment segment) {
+        return lastSync.segment() == segment.header().number() ? lastSync.position() : 0;
+    }
+
+    /** Damage that the segments show by themselves gets the same claim at each start, so the record is left out. */
+    private EntryId closedWith() {
+        return restsOnLastSync ? lastSync.closedWith() : EntryId.NONE;
+    }
+
+    /** Names the damaged file, if a frame is invalid that another file proves to have been durable. */
     private StorageException whyNotSynced(Segment segment, long position, long garbageEnd) throws IOException {
         StorageException own = frames.provenDamage(position, garbageEnd, true);
-
         if (own != null) {
             return own;
         }
-
+        if (position < recordedEnd(segment)) {
+            return provenByLastSync(segment, position, "no valid frame");
+        }
         StorageException hole = synced.hole();
         return hole != null
                 ? hole
                 : StorageErrors.corrupt(
                         segment.path(), position, "no valid frame, though the host's journal says that one was synced");
+    }
+
+    private StorageException provenByLastSync(Segment segment, long position, String what) {
+        restsOnLastSync |= log.isConnected();
+        return StorageErrors.corrupt(
+                segment.path(), position, what + ", though the file " + LastSync.NAME + " says that one was synced");
     }
 
     /** Skips a damaged place, up to the next frame or the end of the written bytes. */
@@ -281,6 +322,13 @@ public final class LogScan {
         report.damaged(segment, offset, byteCount, why);
         isDamaged = true;
         isLossUnknown = true;
+    }
+
+    /** Takes the last entry from another file, if damage hides it and that file names one. */
+    private void endedWithIfKnown(EntryId last) {
+        if (log.lastEntry() == null && !last.equals(EntryId.NONE)) {
+            endedWith(last);
+        }
     }
 
     /** The log ended with this entry here. So it is now known which entries the damage before it has removed. */

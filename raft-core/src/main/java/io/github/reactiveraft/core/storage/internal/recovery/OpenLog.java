@@ -15,6 +15,7 @@ import io.github.reactiveraft.core.storage.DiskFullException;
 import io.github.reactiveraft.core.storage.internal.file.BackgroundWork;
 import io.github.reactiveraft.core.storage.internal.file.HardStateFile;
 import io.github.reactiveraft.core.storage.internal.file.IdentityFile;
+import io.github.reactiveraft.core.storage.internal.file.LastSync;
 import io.github.reactiveraft.core.storage.internal.journal.JournalMark;
 import io.github.reactiveraft.core.storage.internal.journal.JournalReplay;
 import io.github.reactiveraft.core.storage.internal.log.AppendChecks;
@@ -41,6 +42,7 @@ final class OpenLog {
     private final boolean isOneOfMany;
     private final LogIndex index = new LogIndex();
     private final LogAppender appender;
+    private final SyncRecorder recorder;
     private final LogReader reader;
     private final SnapshotFiles snapshots;
     private final EntryId lastKnown;
@@ -58,7 +60,7 @@ final class OpenLog {
         SegmentScan.End end = recovery.run(sizes.first());
         this.lastKnown = recovery.lastKnown();
         this.stranded = recovery.stranded();
-        this.appender = new LogAppender(disk, background, index, files.segments(), end, sizes);
+        this.appender = new LogAppender(disk, background, index, files.segments(), end, recovery.endOfEntries(), sizes);
         appender.markSynced();
         if (!replay.frames().isEmpty()) {
             seal();
@@ -76,6 +78,8 @@ final class OpenLog {
             // Nothing depends on the initial members yet, so an operator can still correct them.
             identityFile.replace(files.identity().withInitialMembers(identity.founders()));
         }
+        Incarnation next = incarnation().opened(identity.newIncarnation());
+        this.recorder = new SyncRecorder(disk, files.names().contains(LastSync.NAME), next, appender.synced());
         files.state().begin(identity.newIncarnation());
     }
 
@@ -175,6 +179,15 @@ final class OpenLog {
         appender.finish();
     }
 
+    void recordLastSync() throws IOException {
+        recorder.storeSoon(appender.synced());
+    }
+
+    /** Call after {@link #finish}. */
+    void recordClose() throws IOException {
+        recorder.storeClosed(appender.synced(), index.lastEntry());
+    }
+
     void releaseBuffers() {
         appender.releaseBuffer();
         reader.releaseBuffer();
@@ -187,6 +200,10 @@ final class OpenLog {
         } finally {
             appender.closeSpares();
         }
+    }
+
+    void stopRecording() throws IOException {
+        recorder.await();
     }
 
     /** See {@link LogAppender#appendInMemory}. Also returns null unless the writes only append entries. */

@@ -88,7 +88,7 @@ final class RecoveryReport implements LogScan.Report {
         if (tail != null) {
             AtomicFile.fillWithZeros(tail.segment.file(), tail.from, tail.upTo);
             LOG.warn(
-                    "Removed a torn write of {} bytes at the end of the log; it was never acknowledged:"
+                    "Removed a torn write of {} bytes at the end of the log; nothing shows that it was synced:"
                             + " file={} offset={} lastIndex={}",
                     tail.upTo - tail.from,
                     tail.segment.path(),
