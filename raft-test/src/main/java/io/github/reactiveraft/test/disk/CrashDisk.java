@@ -230,6 +230,11 @@ public final class CrashDisk implements Disk {
         return faults.forceCount();
     }
 
+    /** How many operations have failed for lack of room, or because of {@link #failRead} or {@link #failForce}. */
+    public long failureCount() {
+        return faults.failureCount();
+    }
+
     /**
      * Makes the file sync with this number fail, so that its writes never become durable. Syncs are numbered from 1,
      * see {@link #forceCount}.

@@ -27,6 +27,7 @@ final class DiskFaults {
     private long operationCount;
     private long lastOperation = Long.MAX_VALUE;
     private long forceCount;
+    private long failureCount;
     private long failingForce = Long.MAX_VALUE;
 
     void guard(BooleanSupplier newGuard) {
@@ -95,6 +96,10 @@ final class DiskFaults {
         return forceCount;
     }
 
+    long failureCount() {
+        return failureCount;
+    }
+
     void requirePower() throws IOException {
         if (isDead) {
             throw new IOException("The disk has no power");
@@ -117,6 +122,7 @@ final class DiskFaults {
     }
 
     private DiskFullException refusal(String why) {
+        failureCount++;
         if (!hasRefused) {
             hasRefused = true;
             onFull.run();
@@ -135,12 +141,15 @@ final class DiskFaults {
         requirePower();
         if (isReadFailing) {
             isReadFailing = false;
+            failureCount++;
             throw new IOException("Input/output error");
         }
     }
 
     /** Counts a sync; answers whether it is the one that fails. */
     boolean isForceFailing() {
-        return ++forceCount == failingForce;
+        boolean isFailing = ++forceCount == failingForce;
+        failureCount += isFailing ? 1 : 0;
+        return isFailing;
     }
 }

@@ -70,7 +70,7 @@ public enum Fault {
     SLOW_SYNC,
     /** File operations were blocked for a while. */
     STALLED_SYNC,
-    /** A bit of an entry that had been acknowledged flipped. */
+    /** A bit of an entry that had been acknowledged flipped, or the end of a log was destroyed. */
     ROT_ENTRY,
     /** A bit of a log file's header flipped. */
     ROT_HEADER,

@@ -7,7 +7,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/** Lets bits of one directory rot, or lets them be read wrong, where that cannot pass for a torn write. */
+/**
+ * Lets bits of one directory rot, or lets them be read wrong, where that cannot pass for a torn write. See also
+ * {@link TailDamage}.
+ */
 final class DiskDamage {
     private static final String STATE = "state";
     private static final int STATE_SLOT_BYTES = 4096;
@@ -117,7 +120,7 @@ final class DiskDamage {
         return Math.toIntExact((disk.size(file) + CrashDisk.SECTOR_BYTES - 1) / CrashDisk.SECTOR_BYTES);
     }
 
-    private static List<String> segments(CrashDisk disk) {
+    static List<String> segments(CrashDisk disk) {
         return disk.names("").stream().filter(name -> name.endsWith(".log")).toList();
     }
 

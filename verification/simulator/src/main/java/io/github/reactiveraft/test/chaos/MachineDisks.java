@@ -5,6 +5,7 @@ import io.github.reactiveraft.api.model.Incarnation;
 import io.github.reactiveraft.test.disk.CrashDisk;
 import io.github.reactiveraft.test.sim.Fault;
 import io.github.reactiveraft.test.sim.SimCluster;
+import io.github.reactiveraft.test.sim.SimProcess;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -27,6 +28,9 @@ final class MachineDisks {
     private final SortedSet<Integer> setBack = new TreeSet<>();
     /** What was done to a member's disk that may stop it. */
     private final InjectedDiskFaults diskFaults = new InjectedDiskFaults();
+
+    /** Whether the faults are over, so that damage which has waited for its moment no longer happens. */
+    private boolean isHealed;
 
     MachineDisks(SimCluster<?, ?, ?> cluster, Machines machines, RandomGenerator random) {
         this.cluster = cluster;
@@ -52,6 +56,42 @@ final class MachineDisks {
         }
         machines.bootLater(node);
         return isSpoiled;
+    }
+
+    /** Destroys the end of a victim's log, either after a close or after a crash that comes a second from now. */
+    void damageTail(int node) {
+        Optional<SimProcess> process = cluster.process(node);
+        if (process.isEmpty() || cluster.node(node).isEmpty()) {
+            return;
+        }
+        if (random.nextBoolean()) {
+            machines.stop(node, () -> chooseTail(node).ifPresent(tail -> damageTail(node, tail)));
+        } else {
+            chooseTail(node)
+                    .ifPresent(tail -> TailDamage.afterASecond(process.get(), machines.world(), () -> {
+                        if (cluster.process(node).equals(process)) {
+                            damageTail(node, tail);
+                        }
+                    }));
+        }
+    }
+
+    private Optional<TailDamage> chooseTail(int node) {
+        return TailDamage.ofLog(cluster.disk(node).disk(), random);
+    }
+
+    private void damageTail(int node, TailDamage tail) {
+        if (!isHealed
+                && machines.isVictim(node)
+                && TailDamage.isUndisturbed(cluster.disk(node).disk())) {
+            cluster.simulation().note(cluster.id(node) + " gets " + tail);
+            spoil(node, Fault.ROT_ENTRY, disk -> tail.inflict(disk, random));
+        }
+    }
+
+    /** Whether a member's log has a file with another one behind it. */
+    boolean hasEarlierLogFile(int node) {
+        return DiskDamage.segments(cluster.disk(node).disk()).size() > 1;
     }
 
     /** A member's disk gave something else than stands there. */
@@ -191,6 +231,7 @@ final class MachineDisks {
 
     /** Ends the faults that last, and lets an older copy start once more. */
     void heal(int node) {
+        isHealed = true;
         cluster.disk(node).disk().mend();
         diskFaults.repair(node);
         if (diskFaults.has(node, Fault.OLD_COPY)) {

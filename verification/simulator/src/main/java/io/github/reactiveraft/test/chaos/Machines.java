@@ -142,6 +142,11 @@ final class Machines {
 
     /** Asks a member to stop by itself, and starts it again some time after it has; answers whether it ran. */
     boolean stop(int node) {
+        return stop(node, () -> {});
+    }
+
+    /** @param whenStopped runs before the process ends, and may end it */
+    boolean stop(int node, Runnable whenStopped) {
         Optional<? extends RaftNode<?, ?, ?>> running = node(node);
         running.ifPresent(stopping -> leaving.add(node));
         running.ifPresent(stopping -> stopping.close()
@@ -150,6 +155,7 @@ final class Machines {
                         failed -> {},
                         () -> world.schedule(() -> {
                             if (node(node).equals(running)) {
+                                whenStopped.run();
                                 crash(node, false);
                             }
                         })));

@@ -23,11 +23,13 @@ final class HostNemesis {
     private final RandomGenerator random;
     private final NetworkNemesis links;
     private final ProcessNemesis processes;
+    private final HostTailDamage tails;
 
     HostNemesis(HostMachines machines) {
         this.machines = machines;
         cluster = machines.cluster;
         random = machines.random;
+        tails = new HostTailDamage(machines);
         links = new NetworkNemesis(
                 cluster.network(), cluster.hosts().stream().map(SimHost::id).toList(), random, machines::later);
         processes = new ProcessNemesis(
@@ -79,7 +81,9 @@ final class HostNemesis {
                 processes.strike(fault, host.id());
             case DISK_FULL -> fill(host);
             case READ_ERROR, SYNC_ERROR -> failOnce(fault, host);
-            case ROT_STATE, ROT_ENTRY, ROT_HEADER, ROT_SNAPSHOT, STALE_READ, MISDIRECTED_READ ->
+            case ROT_ENTRY ->
+                machines.victim.ifPresent(random.nextBoolean() ? tails::strike : victim -> damage(fault, victim));
+            case ROT_STATE, ROT_HEADER, ROT_SNAPSHOT, STALE_READ, MISDIRECTED_READ ->
                 machines.victim.ifPresent(victim -> damage(fault, victim));
             default ->
                 links.strike(
