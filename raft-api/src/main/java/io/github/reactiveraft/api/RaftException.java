@@ -18,9 +18,9 @@ public abstract sealed class RaftException extends RuntimeException {
     }
 
     /**
-     * Whether it is certain that the command was not executed and never will be. For a change of the members, the hosts
-     * or the groups, it is false whatever the type if the change may go on without its caller. Such a failure has a
-     * suppressed {@link OutcomeUnknown}.
+     * Whether it is certain that the command was not executed and never will be. For a call of several steps, such as a
+     * change of the members, the hosts or the groups, it is false whatever the type if a step may have had its effect,
+     * or the change may go on without its caller. Such a failure has a suppressed {@link OutcomeUnknown}.
      */
     public boolean isDefinitelyNotDone() {
         return Arrays.stream(getSuppressed()).noneMatch(OutcomeUnknown.class::isInstance);

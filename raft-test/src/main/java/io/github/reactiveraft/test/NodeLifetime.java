@@ -7,6 +7,7 @@ import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.api.ReadMode;
 import io.github.reactiveraft.api.WatchPosition;
+import io.github.reactiveraft.api.session.UnfinishedChange;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
@@ -52,7 +53,7 @@ record NodeLifetime<C, Q, R>(RaftNode<C, Q, R> node, Sinks.Empty<Void> crash) {
     }
 
     Flux<MemberStep> members(Members wanted) {
-        return untilCrashed(node.admin().changeMembers(wanted));
+        return node.admin().changeMembers(wanted).takeUntilOther(crashed(UnfinishedChange.mark(gone())));
     }
 
     Mono<Members> members() {
@@ -67,7 +68,7 @@ record NodeLifetime<C, Q, R>(RaftNode<C, Q, R> node, Sinks.Empty<Void> crash) {
         return new RaftException.Unavailable(node.id() + " crashed");
     }
 
-    private <T> Mono<T> crashed(RaftException seenAs) {
+    private <T> Mono<T> crashed(Throwable seenAs) {
         return crash.asMono().then(Mono.error(seenAs));
     }
 }

@@ -4,15 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.reactiveraft.api.MemberStep;
 import io.github.reactiveraft.api.Members;
+import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftAdmin;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.host.GroupSpec;
 import io.github.reactiveraft.api.host.HostAdmin;
+import io.github.reactiveraft.api.host.Placement;
 import io.github.reactiveraft.api.internal.FailureReason;
 import io.github.reactiveraft.api.session.UnfinishedChange;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
@@ -126,6 +129,66 @@ class UnfinishedChangeTest {
         StepVerifier.create(follower.members(read.with("n4")))
                 .verifyErrorMatches(
                         failure -> failure instanceof RaftException.Rejected stale && stale.isDefinitelyNotDone());
+    }
+
+    @Test
+    void refusalOfANodesRepeatedRequestDoesNotUndoTheFirst() {
+        cluster.submit(1L).block();
+        var leader = cluster.leader();
+        var follower = cluster.followers().get(0);
+        CompletableFuture<Void> change =
+                beginUntilLogged(adminOf(follower), Members.of("n1", "n2", "n3", "n4"), leader);
+
+        cluster.isolate(follower);
+        cluster.advance(Duration.ofSeconds(2));
+        assertThat(leader.members().block()).hasToString("[n1, n2, n3, n4]");
+        leader.members(Members.of("n1", "n2", "n3")).blockLast();
+        cluster.crash(cluster.node(4));
+        cluster.heal();
+        cluster.advance(Duration.ofMinutes(1));
+
+        assertThat(failureOf(change))
+                .isInstanceOf(RaftException.Rejected.class)
+                .returns(false, RaftException::isDefinitelyNotDone);
+    }
+
+    @Test
+    void crashOfTheNodeThatWasAskedDoesNotUndoTheChange() {
+        cluster.submit(1L).block();
+        var follower = cluster.followers().get(0);
+
+        StepVerifier.create(follower.members(Members.of("n1", "n2", "n3", "n4")), 1)
+                .expectNextCount(1)
+                .then(() -> cluster.crash(follower))
+                .thenRequest(Long.MAX_VALUE)
+                .thenConsumeWhile(step -> true)
+                .verifyErrorMatches(failure -> isUnavailable(failure, false));
+        assertThat(cluster.leader().members().block()).asString().contains("n4");
+    }
+
+    @Test
+    void drainThatIsCancelledIsNotCalledUndone() {
+        HostCluster hosts = HostCluster.simulated(Map.of("sum", group -> new Sum()), spec -> spec.seed(1));
+        hosts.createGroup(GroupSpec.of("a", "sum").withReplicas(2)).block();
+        HostAdmin admin = hosts.backgroundClient().admin();
+        Placement placement = Objects.requireNonNull(hosts.awaitBalance().block());
+        Set<NodeId> used = Objects.requireNonNull(placement.groups().get("a")).hosts();
+        NodeId drained = used.iterator().next();
+        placement.hosts().keySet().stream()
+                .filter(host -> !used.contains(host))
+                .forEach(host -> hosts.crash(host.value()));
+        hosts.advance(Duration.ofSeconds(5));
+
+        // The only host that could take the replica is down, so the drain waits.
+        CompletableFuture<Void> drain = admin.drainHost(drained).then().toFuture();
+        hosts.advance(Duration.ofSeconds(2));
+        hosts.drive(admin.cancelDrain(drained)).block();
+        hosts.advance(Duration.ofSeconds(2));
+
+        assertThat(failureOf(drain))
+                .isInstanceOf(RaftException.Rejected.class)
+                .hasMessage("The drain of " + drained + " was cancelled")
+                .returns(false, RaftException::isDefinitelyNotDone);
     }
 
     @Test

@@ -7,7 +7,8 @@ import reactor.core.publisher.Mono;
 
 /**
  * Creates and deletes groups, and adds and drains hosts. Nothing happens before a subscription. Every call can be
- * repeated. A request that cannot be met fails with {@link RaftException.Rejected}, and changes nothing.
+ * repeated. A request that cannot be met fails with {@link RaftException.Rejected}, and changes nothing. A call can
+ * also fail after its change was accepted, with any type; {@link RaftException#isDefinitelyNotDone} is then false.
  *
  * <p>An accepted change is replicated, so it goes on if the subscriber cancels or fails. The calls that return a
  * {@code Flux} emit the placement whenever it has changed, and have no timeout: {@link Placement#problems} says what

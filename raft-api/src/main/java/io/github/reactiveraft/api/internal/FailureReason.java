@@ -20,7 +20,7 @@ public enum FailureReason {
     OTHER_CLUSTER_ID,
     /** The catalog has no group of this name. */
     NO_SUCH_GROUP,
-    /** Another change of the members came between. */
+    /** Another change of the members, the hosts or the groups came between. */
     CONCURRENT_CHANGE,
     /** A codec cannot decode the bytes. */
     UNDECODABLE,

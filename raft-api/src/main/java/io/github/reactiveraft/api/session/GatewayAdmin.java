@@ -50,22 +50,25 @@ final class GatewayAdmin implements RaftAdmin, MemberReport.Source {
     @Override
     public Flux<MemberStep> changeMembers(Members wanted) {
         return UserCodeGuard.around(Flux.defer(() -> {
+            GatewayClient.Attachment<?> to = attachment.get();
             AtomicBoolean isAsked = new AtomicBoolean();
-            return TakeUntil.other(change(wanted, () -> isAsked.set(true)), closed)
-                    .onErrorMap(failure -> isAsked.get(), UnfinishedChange::mark);
+            // The refusal at the end of a pin is the client's own, so the former cluster may have taken the change.
+            return TakeUntil.other(change(to, wanted, () -> isAsked.set(true)), closed)
+                    .onErrorMap(
+                            failure -> isAsked.get(),
+                            failure -> to.pin().end() == null
+                                    ? UnfinishedChange.mark(failure)
+                                    : UnfinishedChange.markEvenRefusal(failure));
         }));
     }
 
-    private Flux<MemberStep> change(Members wanted, Runnable beforeRequest) {
-        return Flux.defer(() -> {
-            GatewayClient.Attachment<?> to = attachment.get();
-            Flux<MemberStep> steps = asked(any -> to.gateway().members())
-                    .doOnNext(now -> beforeRequest.run())
-                    .flatMapMany(now -> new TrackedMembershipChange(to.gateway(), now, wanted)
-                            .remaining()
-                            .retryWhen(retries.whileItMayPass()));
-            return to.pin().within(steps, end -> Mono.just(new RaftException.Rejected(end.message(), null)));
-        });
+    private Flux<MemberStep> change(GatewayClient.Attachment<?> to, Members wanted, Runnable beforeRequest) {
+        Flux<MemberStep> steps = asked(any -> to.gateway().members())
+                .doOnNext(now -> beforeRequest.run())
+                .flatMapMany(now -> new TrackedMembershipChange(to.gateway(), now, wanted)
+                        .remaining()
+                        .retryWhen(retries.whileItMayPass()));
+        return to.pin().within(steps, end -> Mono.just(new RaftException.Rejected(end.message(), null)));
     }
 
     @Override

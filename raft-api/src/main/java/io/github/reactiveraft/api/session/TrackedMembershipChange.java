@@ -58,7 +58,7 @@ final class TrackedMembershipChange {
         long version = wanted.version() == 0 ? firstVersion : wanted.version();
         Members bound =
                 new Members(wanted.voters(), wanted.learners(), wanted.preferred(), wanted.addresses(), version);
-        return cluster.members(bound).onErrorMap(UnfinishedChange::markRefusal);
+        return cluster.members(bound).onErrorMap(UnfinishedChange::markEvenRefusal);
     }
 
     private boolean isNews(MemberStep step) {

@@ -5,9 +5,9 @@ import io.github.reactiveraft.api.internal.FailureReason;
 import java.util.stream.Stream;
 
 /**
- * Marks the failure of an operator's call whose change may be in the log already, so that it does not claim to be
- * {@link RaftException#isDefinitelyNotDone definitely not done}. It keeps its type and its reason, by which callers
- * repeat the call.
+ * Marks the failure of a call whose change may be in the log already, as a whole or in part, so that it does not claim
+ * to be {@link RaftException#isDefinitelyNotDone definitely not done}. It keeps its type and its reason, by which
+ * callers repeat the call.
  */
 public final class UnfinishedChange {
 
@@ -23,6 +23,8 @@ public final class UnfinishedChange {
             return marked(new RaftException.Unavailable(message(failure)), failure);
         } else if (failure instanceof RaftException.Overloaded) {
             return marked(new RaftException.Overloaded(message(failure)), failure);
+        } else if (failure instanceof RaftException.SessionExpired) {
+            return marked(new RaftException.SessionExpired(message(failure)), failure);
         } else if (failure instanceof RaftException.Closed) {
             return marked(new RaftException.Closed(message(failure)), failure);
         } else if (failure instanceof RaftException.Fatal) {
@@ -31,11 +33,16 @@ public final class UnfinishedChange {
         return failure;
     }
 
-    /** The refusal of a repeated request says nothing of what the first one has done. */
-    static Throwable markRefusal(Throwable failure) {
-        return failure.getClass() == RaftException.Rejected.class
-                ? marked(new RaftException.Rejected(message(failure), failure.getCause()), failure)
-                : failure;
+    /** Also marks a refusal, which says nothing of what an earlier request of the same call has done. */
+    public static Throwable markEvenRefusal(Throwable failure) {
+        if (!(failure instanceof RaftException.Rejected refusal) || !refusal.isDefinitelyNotDone()) {
+            return mark(failure);
+        }
+        return marked(
+                refusal instanceof RaftException.Denied denied
+                        ? new RaftException.Denied(denied.reason(), message(denied))
+                        : new RaftException.Rejected(message(refusal), refusal.getCause()),
+                refusal);
     }
 
     /** A change that another has replaced does not go on, although it may have had its effect. */

@@ -54,7 +54,7 @@ final class CatalogCalls {
 
     /** Like {@link #placementsUntil}, after a command that goes on if this fails. */
     Flux<Placement> progress(Predicate<Placement> isDone) {
-        return placementsUntil(isDone).onErrorMap(UnfinishedChange::mark);
+        return placementsUntil(isDone).onErrorMap(UnfinishedChange::markEvenRefusal);
     }
 
     Flux<Placement> placementsUntil(Predicate<Placement> isDone) {
@@ -63,7 +63,7 @@ final class CatalogCalls {
 
     /** Like {@link #untilNoneLeft}, after a command that goes on if this fails. */
     Mono<Void> await(String name, ToLongFunction<Placement> left) {
-        return untilNoneLeft(name, left).onErrorMap(UnfinishedChange::mark);
+        return untilNoneLeft(name, left).onErrorMap(UnfinishedChange::markEvenRefusal);
     }
 
     /** Completes when nothing is left. If that number stays the same for too long, fails with the problems. */

@@ -16,8 +16,10 @@ import io.github.reactiveraft.api.host.HostClient;
 import io.github.reactiveraft.api.host.HostStatus;
 import io.github.reactiveraft.api.host.Placement;
 import io.github.reactiveraft.api.internal.FailureReason;
+import io.github.reactiveraft.api.session.UnfinishedChange;
 import io.github.reactiveraft.api.session.UserCodeGuard;
 import io.github.reactiveraft.api.spi.GroupConnector;
+import java.util.concurrent.atomic.AtomicBoolean;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.util.retry.Retry;
@@ -102,19 +104,32 @@ public final class CatalogClient implements HostClient, HostAdmin {
 
     @Override
     public Flux<Placement> addHost(NodeId host, String address) {
-        Mono<Void> added = client.flatMap(open -> open.admin().members())
+        Mono<Void> attempt = client.flatMap(open -> open.admin().members())
                 .flatMap(now -> now.voters().contains(host) || now.learners().contains(host)
                         ? requireAddress(now, host, address).then(cancelDrain(host))
                         : client.flatMapMany(open -> open.admin()
                                         .changeMembers(
                                                 now.withLearner(host.value()).at(host.value(), address)))
-                                .then())
-                .retryWhen(Retry.fixedDelay(PROGRESS_TIMEOUT.dividedBy(POLL_INTERVAL), POLL_INTERVAL)
-                        .scheduler(connector.timers())
-                        .filter(FailureReason.CONCURRENT_CHANGE::isReasonOf)
-                        .onRetryExhaustedThrow((spec, last) -> last.failure()));
-        return UserCodeGuard.around(added.thenMany(catalog.progress(now ->
-                now.isBalanced() || ((PlacementReport) now).isSettled() || hasJoinedWithoutBalancing(now, host))));
+                                .then());
+        return UserCodeGuard.around(throughOtherChanges(attempt)
+                .thenMany(catalog.progress(now -> now.isBalanced()
+                        || ((PlacementReport) now).isSettled()
+                        || hasJoinedWithoutBalancing(now, host))));
+    }
+
+    /** Repeats a change of the members while others come between. An earlier attempt may have had its effect. */
+    private Mono<Void> throughOtherChanges(Mono<Void> attempt) {
+        return Mono.defer(() -> {
+            AtomicBoolean mayHaveChanged = new AtomicBoolean();
+            return attempt.doOnError(
+                            RaftException.class,
+                            failure -> mayHaveChanged.compareAndSet(false, !failure.isDefinitelyNotDone()))
+                    .retryWhen(Retry.fixedDelay(PROGRESS_TIMEOUT.dividedBy(POLL_INTERVAL), POLL_INTERVAL)
+                            .scheduler(connector.timers())
+                            .filter(FailureReason.CONCURRENT_CHANGE::isReasonOf)
+                            .onRetryExhaustedThrow((spec, last) -> last.failure()))
+                    .onErrorMap(failure -> mayHaveChanged.get(), UnfinishedChange::markEvenRefusal);
+        });
     }
 
     private static boolean hasJoinedWithoutBalancing(Placement now, NodeId host) {
@@ -146,7 +161,8 @@ public final class CatalogClient implements HostClient, HostAdmin {
                 .thenMany(catalog.progress(now -> {
                     HostStatus status = now.hosts().get(host);
                     if (status != null && !status.isDraining()) {
-                        throw new RaftException.Rejected("The drain of " + host + " was cancelled", null);
+                        throw FailureReason.CONCURRENT_CHANGE.attachTo(
+                                new RaftException.Rejected("The drain of " + host + " was cancelled", null));
                     }
                     return status == null || (status.replicaCount() == 0 && !status.isCatalogVoter());
                 })));

@@ -60,7 +60,10 @@ final class GroupChanges {
                         .switchIfEmpty(Mono.error(failure)))));
         return Mono.firstWithSignal(loaded.then(Mono.<String>empty()), watch.refusal())
                 .flatMap(reason -> withdraw(spec, reason))
-                .onErrorMap(UnfinishedChange::mark);
+                // After a refused import, nothing of the group is left.
+                .onErrorMap(
+                        failure -> !FailureReason.IMPORT_REFUSED.isReasonOf(failure),
+                        UnfinishedChange::markEvenRefusal);
     }
 
     /** Shards that serve may have acknowledged commands, so then the operator has to decide. */
@@ -196,7 +199,8 @@ final class GroupChanges {
                 .filter(group -> group.spec().name().equals(spec.name()))
                 .toList();
         if (groups.size() != spec.shards()) {
-            throw new RaftException.Rejected("The group " + spec.name() + " was deleted meanwhile", null);
+            throw FailureReason.CONCURRENT_CHANGE.attachTo(
+                    new RaftException.Rejected("The group " + spec.name() + " was deleted meanwhile", null));
         }
         return groups;
     }

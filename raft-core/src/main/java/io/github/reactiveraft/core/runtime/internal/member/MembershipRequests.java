@@ -14,6 +14,7 @@ import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.api.model.RaftRequest.Forward;
 import io.github.reactiveraft.api.model.RaftResponse;
 import io.github.reactiveraft.api.model.RaftResponse.Refused;
+import io.github.reactiveraft.api.session.UnfinishedChange;
 import io.github.reactiveraft.api.spi.PeerReply;
 import io.github.reactiveraft.core.protocol.MembershipSteps;
 import io.github.reactiveraft.core.runtime.internal.forwarding.ForwardedAnswers;
@@ -109,7 +110,10 @@ public final class MembershipRequests {
                 .onErrorMap(onceAsked));
     }
 
-    /** If a repeated request finds a newer version than it names, the first one may have made that. */
+    /**
+     * If a repeated request is refused, the first one may have had its effect, and made the newer version that it
+     * finds.
+     */
     private Mono<MembershipReport> request(Members wanted, MembershipReport before) {
         Bytes request = MembershipRequestHandler.encode(wanted.version(), membership(wanted));
         Forward forward = new Forward(Forward.Kind.CHANGE_MEMBERS, request);
@@ -123,7 +127,8 @@ public final class MembershipRequests {
                         failure -> sentCount.get() > 1
                                 && wanted.version() == before.version()
                                 && FailureReason.CONCURRENT_CHANGE.isReasonOf(failure),
-                        failure -> replaced("read the members again"));
+                        failure -> replaced("read the members again"))
+                .onErrorMap(failure -> sentCount.get() > 1, UnfinishedChange::markEvenRefusal);
     }
 
     private static RaftException replaced(String details) {
