@@ -4,9 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.github.reactiveraft.api.Codec;
+import io.github.reactiveraft.api.RaftClient;
+import io.github.reactiveraft.api.RaftException;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
@@ -32,6 +38,41 @@ class QueueTest extends RecipesFixture {
                 .verifyComplete();
         assertThat(await(queue("q").clear())).isEqualTo(2);
         assertThat(await(queue("q").size()).totalCount()).isOne();
+    }
+
+    @Test
+    void clearThatFailsAfterItsFirstBatchDoesNotSayThatNothingWasDone() {
+        Queue<RecipeMessage> answers =
+                new ArrayDeque<>(List.of(new MessageTypes.Numeric(QueueSizeAndRemovalRules.MOST_CLEARED)));
+        Mono<RecipeMessage> answer = Mono.fromSupplier(answers::poll)
+                .switchIfEmpty(Mono.error(() -> new RaftException.Unavailable("No leader")));
+        Mono<Long> clear = clearWith(answer);
+
+        verify(clear)
+                .verifyErrorMatches(failure ->
+                        failure instanceof RaftException.Unavailable afterBatch && !afterBatch.isDefinitelyNotDone());
+        verify(clear)
+                .verifyErrorMatches(
+                        failure -> failure instanceof RaftException.Unavailable atOnce && atOnce.isDefinitelyNotDone());
+    }
+
+    @Test
+    void clearSendsNoBatchAfterOneThatIsNotFull() {
+        AtomicInteger sentCount = new AtomicInteger();
+        Mono<RecipeMessage> answer =
+                Mono.<RecipeMessage>just(new MessageTypes.Numeric(3)).doFirst(sentCount::incrementAndGet);
+
+        assertThat(await(clearWith(answer))).isEqualTo(3);
+        assertThat(sentCount).hasValue(1);
+    }
+
+    @SuppressWarnings("unchecked")
+    private Mono<Long> clearWith(Mono<RecipeMessage> answer) {
+        var client = (RaftClient<RecipeMessage, RecipeMessage, RecipeMessage>) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {RaftClient.class}, (proxy, method, arguments) -> answer);
+        return Recipes.over(client, TIMEOUT, cluster.scheduler())
+                .queue("q", Codec.utf8())
+                .clear();
     }
 
     @Test
