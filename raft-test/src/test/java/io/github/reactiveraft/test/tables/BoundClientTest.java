@@ -2,6 +2,7 @@ package io.github.reactiveraft.test.tables;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.tables.Command;
 import io.github.reactiveraft.tables.Refusal;
 import io.github.reactiveraft.tables.Service;
@@ -11,6 +12,7 @@ import io.github.reactiveraft.test.RaftClusters;
 import io.github.reactiveraft.test.Seeds;
 import io.github.reactiveraft.test.ServiceClusters;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -47,6 +49,26 @@ class BoundClientTest {
         }
 
         assertThat(bank.submit(new Pay(0)).block()).isEqualTo(1_101);
+    }
+
+    @Seeds(1)
+    void secondSubscriberOfACommandWithoutAnOutcomeIsNotToldThatItWasNotSent(RaftClusters clusters) {
+        var cluster = clusters.simulated(SERVICE::machine);
+        ServiceClient bank = ServiceClusters.backgroundClient(cluster, "c1");
+        bank.submit(new Pay(0)).block();
+        Mono<Integer> paid = bank.withIdempotencyKey("k").submit(new Pay(1));
+        List<Throwable> failures = new ArrayList<>();
+        long before = cluster.leader().status().orElseThrow().lastIndex();
+
+        paid.subscribe(total -> {}, failures::add);
+        paid.subscribe(total -> {}, failures::add);
+        while (cluster.leader().status().orElseThrow().lastIndex() == before) {
+            cluster.advance(Duration.ofNanos(10_000));
+        }
+        cluster.nodes().forEach(cluster::crash);
+        cluster.advance(Duration.ofMinutes(1));
+
+        assertThat(failures).hasSize(2).hasOnlyElementsOfType(RaftException.OutcomeUnknown.class);
     }
 
     @Seeds(3)

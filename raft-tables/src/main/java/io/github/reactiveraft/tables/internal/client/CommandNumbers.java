@@ -120,6 +120,12 @@ public final class CommandNumbers {
          * executed. A repetition in the other order would execute it again, as number 1.
          */
         <R> Mono<R> inTurn(Mono<R> call) {
+            // A further subscriber of a call that has had its turn shares its number and its outcome.
+            AtomicBoolean hasHadTurn = new AtomicBoolean();
+            Mono<R> inItsTurn = call.doFirst(() -> hasHadTurn.set(true))
+                    .doOnError(
+                            RaftException.class,
+                            failure -> gapCount.addAndGet(failure.getClass() == RaftException.Rejected.class ? 0 : 1));
             return Mono.create(caller -> {
                 long gapsBefore = gapCount.get();
                 AtomicBoolean hasEnded = new AtomicBoolean();
@@ -129,11 +135,8 @@ public final class CommandNumbers {
                     cancelled.emitEmpty(FAIL_FAST);
                 });
                 Mono<R> turn = Mono.defer(
-                                () -> gapCount.get() == gapsBefore
-                                        ? call.doOnError(
-                                                RaftException.class,
-                                                failure -> gapCount.addAndGet(
-                                                        failure.getClass() == RaftException.Rejected.class ? 0 : 1))
+                                () -> gapCount.get() == gapsBefore || hasHadTurn.get()
+                                        ? inItsTurn
                                         : Mono.error(
                                                 new RaftException.Unavailable(
                                                         "The command was not sent, because one before it in the same request has no outcome: repeat the request")))
