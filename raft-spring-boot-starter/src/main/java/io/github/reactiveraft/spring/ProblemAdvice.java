@@ -124,7 +124,8 @@ final class ProblemAdvice {
             return problem(unreadable.getStatusCode().value(), "rejected", unreadable.getReason());
         }
         // Denied is about the credentials of this application, which its caller cannot correct.
-        if (failure instanceof HandlerException || failure instanceof RaftException.Denied) {
+        if (failure instanceof HandlerException
+                || (failure instanceof RaftException.Denied denied && denied.isDefinitelyNotDone())) {
             LOG.error("A request has failed", failure);
             return problem(500, "failed", "The service has failed, and has changed nothing.");
         }
@@ -132,13 +133,13 @@ final class ProblemAdvice {
     }
 
     private static ProblemDetail describe(RaftException failure) {
-        if (failure instanceof RaftException.OutcomeUnknown) {
-            LOG.warn("The outcome of a request is unknown: {}", failure.getMessage());
-            return problem(504, "outcome-unknown", "The request may have been executed, or may be executed later.");
-        }
         if (failure instanceof RaftException.ResultLost) {
             LOG.error("The result of a request is lost", failure);
             return problem(500, "result-lost", "The request was executed, but its result is lost. Do not repeat it.");
+        }
+        if (!failure.isDefinitelyNotDone()) {
+            LOG.warn("The outcome of a request is unknown: {}", failure.getMessage());
+            return problem(504, "outcome-unknown", "The request may have been executed, or may be executed later.");
         }
         if (failure instanceof RaftException.Compacted || failure instanceof RaftException.ForeignPosition) {
             return problem(410, "position-lost", "The stream cannot continue from this position.");

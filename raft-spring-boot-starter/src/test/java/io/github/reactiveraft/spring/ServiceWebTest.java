@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.session.UnfinishedChange;
 import io.github.reactiveraft.tables.Command;
 import io.github.reactiveraft.tables.Range;
 import io.github.reactiveraft.tables.Refusal;
@@ -80,6 +81,14 @@ class ServiceWebTest extends ApplicationFixture {
             return events.follow(Stock.COUNTS, Range.all().startingWith("t"), headers);
         }
         // end
+
+        @PostMapping("/unfinished/{how}")
+        Mono<Void> unfinished(@PathVariable String how) {
+            return Mono.error(UnfinishedChange.markEvenRefusal(
+                    how.equals("denied")
+                            ? new RaftException.Denied(RaftException.Denied.Reason.INVALID_TOKEN, "secret")
+                            : new RaftException.Unavailable("secret")));
+        }
 
         @PostMapping("/fail/{how}")
         void fail(@PathVariable String how) {
@@ -169,6 +178,12 @@ class ServiceWebTest extends ApplicationFixture {
                     .doesNotContain("secret");
         }
         assertThat(post("/fail/unknown", "")).startsWith("504 {").contains("urn:raft:outcome-unknown");
+        for (String how : List.of("unavailable", "denied")) {
+            assertThat(post("/unfinished/" + how, ""))
+                    .startsWith("504 {")
+                    .contains("urn:raft:outcome-unknown")
+                    .doesNotContain("secret");
+        }
         assertThat(post("/fail/lost", "")).startsWith("500 {").contains("urn:raft:result-lost");
         assertThat(post("/fail/denied", "")).startsWith("500 {").doesNotContain("secret");
         assertThat(post("/fail/rejected", "")).startsWith("400").contains("No such item");
