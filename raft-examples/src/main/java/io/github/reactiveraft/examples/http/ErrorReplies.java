@@ -31,6 +31,9 @@ public final class ErrorReplies {
 
     private record Outcome(String outcome) {}
 
+    /** A change of the members that may go on; it also has the fields of other errors. */
+    private record Unfinished(String outcome, String error, String message) {}
+
     private ErrorReplies() {}
 
     public static CompleteHttpReply answer(Throwable failure) {
@@ -55,6 +58,9 @@ public final class ErrorReplies {
         }
         if (failure instanceof ResultLost) {
             return CompleteHttpReply.json(504, new Outcome("done"));
+        }
+        if (!failure.isDefinitelyNotDone()) {
+            return CompleteHttpReply.json(504, new Unfinished("unknown", "unfinished", text(failure)));
         }
         if (failure instanceof Rejected) {
             return CompleteHttpReply.problem(400, "rejected", text(failure));

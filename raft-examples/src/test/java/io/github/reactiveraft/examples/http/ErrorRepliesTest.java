@@ -43,6 +43,21 @@ class ErrorRepliesTest {
     }
 
     @ParameterizedTest
+    @MethodSource("unfinished")
+    void changeThatMayGoOnHasAnUnknownOutcomeAndKeepsItsMessage(RaftException failure) {
+        failure.addSuppressed(new RaftException.OutcomeUnknown("It may go on", null));
+
+        CompleteHttpReply reply = ErrorReplies.answer(failure);
+
+        assertThat(reply.status()).isEqualTo(504);
+        assertThat(reply.body()).contains("\"outcome\":\"unknown\"", failure.getMessage());
+    }
+
+    static Stream<RaftException> unfinished() {
+        return Stream.of(new RaftException.Unavailable("no leader"), new RaftException.Rejected("n4 is down", null));
+    }
+
+    @ParameterizedTest
     @MethodSource("known")
     void statusNeverPromisesThatNothingWasDoneUnlessThatIsCertain(RaftException failure) {
         assertThat(ErrorReplies.answer(failure).status() == 504).isEqualTo(!failure.isDefinitelyNotDone());

@@ -69,9 +69,12 @@ final class ClusterMembers {
                         impossible -> RequestQuery.refused(String.valueOf(impossible.getMessage())));
     }
 
-    /** Without a leader, nothing can be changed; the diagnosis says why there is none. */
+    /**
+     * Without a leader, nothing can be changed; the diagnosis says why there is none. A change that was begun keeps its
+     * failure, which says so.
+     */
     private static RaftException explained(RaftNode<?, ?, ?> node, RaftException.Unavailable failure) {
-        return node.status().leader().isPresent()
+        return node.status().leader().isPresent() || !failure.isDefinitelyNotDone()
                 ? failure
                 : new RaftException.Unavailable(node.diagnosis().sentence());
     }
