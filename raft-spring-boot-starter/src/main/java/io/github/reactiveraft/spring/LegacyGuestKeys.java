@@ -1,6 +1,7 @@
 package io.github.reactiveraft.spring;
 
 import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.session.UnfinishedChange;
 import io.github.reactiveraft.tables.Command;
 import io.github.reactiveraft.tables.internal.client.Calls;
 import io.github.reactiveraft.tables.internal.protocol.KeyOptions;
@@ -32,10 +33,11 @@ record LegacyGuestKeys(RequestKey given, IdempotencyKeys settings, Calls shard, 
                 : Mono.defer(() -> shard.submit(command, key, all))
                         .onErrorResume(KeyOptions::areTooNew, rejected -> inDoubt(withoutSharedKey))
                         .doFirst(onDoubt);
-        return settings.writesLegacyKeys()
-                ? underAllKeys
-                : shard.submit(command, key, all.keepingOneKey())
-                        .onErrorResume(KeyOptions::areTooNew, rejected -> underAllKeys);
+        return UnfinishedChange.markAfterEarlierAttempts(
+                settings.writesLegacyKeys()
+                        ? underAllKeys
+                        : shard.submit(command, key, all.keepingOneKey())
+                                .onErrorResume(KeyOptions::areTooNew, rejected -> underAllKeys));
     }
 
     private <R> Mono<R> inDoubt(Mono<R> command) {

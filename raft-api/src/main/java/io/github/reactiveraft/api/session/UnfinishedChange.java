@@ -2,7 +2,9 @@ package io.github.reactiveraft.api.session;
 
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.internal.FailureReason;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
+import reactor.core.publisher.Mono;
 
 /**
  * Marks the failure of a call whose change may be in the log already, as a whole or in part, so that it does not claim
@@ -38,11 +40,24 @@ public final class UnfinishedChange {
         if (!(failure instanceof RaftException.Rejected refusal) || !refusal.isDefinitelyNotDone()) {
             return mark(failure);
         }
-        return marked(
-                refusal instanceof RaftException.Denied denied
-                        ? new RaftException.Denied(denied.reason(), message(denied))
-                        : new RaftException.Rejected(message(refusal), refusal.getCause()),
-                refusal);
+        if (refusal instanceof RaftException.Denied denied) {
+            return marked(new RaftException.Denied(denied.reason(), message(denied)), denied);
+        } else if (refusal instanceof RaftException.NewerVersion) {
+            return marked(new RaftException.NewerVersion(message(refusal)), refusal);
+        }
+        return marked(new RaftException.Rejected(message(refusal), refusal.getCause()), refusal);
+    }
+
+    /**
+     * For a call that each subscription sends anew. Marks its refusals once an earlier subscription may have run it.
+     */
+    public static <T> Mono<T> markAfterEarlierAttempts(Mono<T> call) {
+        AtomicBoolean mayHaveRun = new AtomicBoolean();
+        return call.doOnCancel(() -> mayHaveRun.set(true))
+                .doOnSuccess(result -> mayHaveRun.set(true))
+                .doOnError(
+                        RaftException.class, failure -> mayHaveRun.compareAndSet(false, !failure.isDefinitelyNotDone()))
+                .onErrorMap(failure -> mayHaveRun.get(), UnfinishedChange::markEvenRefusal);
     }
 
     /** A change that another has replaced does not go on, although it may have had its effect. */

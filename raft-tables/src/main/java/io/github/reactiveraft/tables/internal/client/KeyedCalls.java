@@ -2,6 +2,7 @@ package io.github.reactiveraft.tables.internal.client;
 
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.internal.FailureReason;
+import io.github.reactiveraft.api.session.UnfinishedChange;
 import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
 import io.github.reactiveraft.tables.internal.protocol.KeyOptions;
 import java.util.function.Function;
@@ -21,9 +22,11 @@ final class KeyedCalls {
             EffectContext bound = context.getOrDefault(EffectContext.class, null);
             EffectContext effect = bound != null && bound.isIn(key) ? bound : running.find(key);
             if (effect == null) {
+                Mono<R> late =
+                        UnfinishedChange.markAfterEarlierAttempts(Mono.defer(() -> send.apply(options.asLate())));
                 return plain.onErrorResume(
                         FailureReason.OLD_DELIVERY::isReasonOf,
-                        old -> send.apply(options.asLate()).onErrorMap(KeyOptions::areTooNew, tooNew -> old));
+                        old -> late.onErrorMap(KeyOptions::areTooNew, tooNew -> old));
             }
             return effect.overtakes()
                     ? send.apply(options.overtaking()).onErrorMap(KeyOptions::areTooNew, tooNew -> beyondWindow())

@@ -186,12 +186,16 @@ public final class ReadIndexRequests {
         indexBeforeWakeup = Math.max(indexBeforeWakeup, index);
     }
 
-    /** A {@link WakeupTimer} runs, and calls {@link #timeMoved} in each term that this node leads. */
+    /** The timer for wakeups runs, and calls {@link #timeMoved} in each term that this node leads. */
     public void awaitWakeups() {
         isWakeupAwaited = true;
     }
 
-    /** @param index of the term's first wakeup; 0 if none was needed, or it was refused */
+    /**
+     * The log time has moved in this term, so reads need not wait for it any more.
+     *
+     * @param index of the term's first wakeup; 0 if none was needed, or it was refused
+     */
     public void timeMoved(long term, long index) {
         if (term > termOfWakeup && term == loop.view().term()) {
             termOfWakeup = term;
