@@ -10,8 +10,8 @@ public enum StorageVerdict {
      */
     CLEAN,
     /**
-     * The last write was torn before it was acknowledged, as by a power cut. The next start removes it, and loses
-     * nothing that was acknowledged. After a power cut, damage to the very last write looks the same.
+     * The last write looks torn, as by a power cut, and nothing shows that it was synced. The next start removes it.
+     * After a crash, damage to only the writes of about the last second can look the same.
      */
     TORN_TAIL,
     /**

@@ -252,6 +252,7 @@ class AdoptionTest {
         stop(1);
         assertThat(RaftStorage.in(group).inspect().findings()).isEmpty();
         assertThat(directory(1).resolve("notes.txt")).exists();
+        assertThat(directory(1).resolve("last-sync")).doesNotExist();
     }
 
     @ParameterizedTest
