@@ -22,6 +22,7 @@ import io.github.reactiveraft.core.runtime.Words;
 import io.github.reactiveraft.core.runtime.internal.forwarding.ForwardedAnswers;
 import io.github.reactiveraft.core.runtime.internal.group.ProcessHeap;
 import java.lang.reflect.Proxy;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -98,6 +99,28 @@ class AdmissionTest extends FrontendFixture {
         assertThat(heard).hasSize(1);
         hear(Mono.defer(() -> frontend.submit(new Ticket(2, 10, 4), bytes(3))));
         assertThat(heard).hasSize(2).allMatch(Overloaded.class::isInstance);
+    }
+
+    @Test
+    void sessionMayUseTheReserveAgainHoweverItsEarlierCommandsHaveEnded() {
+        bench.limits = bench.limits.withPending(4, 16 * 1024 * 1024);
+        ClientFrontend<Long, Long, Long> frontend = leading();
+        hear(frontend.submitBatch(List.of(new BatchItem(new Ticket(2, 2, 1), bytes(1)))));
+        lab.commitAll();
+
+        for (int round = 0; round < 3; round++) {
+            heard.clear();
+            for (int i = 0; i < 4; i++) {
+                frontend.submit(null, bytes(1)).subscribe();
+            }
+            hear(frontend.submit(null, bytes(4)));
+            hear(frontend.submit(new Ticket(2, 10 + 2 * round, 9), bytes(2)));
+            hear(frontend.submit(new Ticket(2, 11 + 2 * round, 9), bytes(3)));
+            lab.commitAll();
+
+            assertThat(heard).hasSize(3).endsWith(bytes(20));
+            assertThat(heard.subList(0, 2)).allMatch(Overloaded.class::isInstance);
+        }
     }
 
     /** The session that a command needs is part of it. */

@@ -12,15 +12,20 @@ import io.github.reactiveraft.api.RaftException.Rejected;
 import io.github.reactiveraft.api.RaftException.Unavailable;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.EntryBatch;
+import io.github.reactiveraft.api.model.EntryId;
 import io.github.reactiveraft.api.model.Proposal;
+import io.github.reactiveraft.api.model.RaftRequest.AppendEntries;
 import io.github.reactiveraft.api.model.Ticket;
 import io.github.reactiveraft.api.spi.BatchItem;
 import io.github.reactiveraft.api.spi.BatchOutcome;
 import io.github.reactiveraft.core.protocol.Event;
+import io.github.reactiveraft.core.replicated.Applied;
 import io.github.reactiveraft.core.replicated.Replica;
 import io.github.reactiveraft.core.runtime.Adder;
 import io.github.reactiveraft.core.runtime.Words;
 import io.github.reactiveraft.core.runtime.internal.execution.ExecutionStage;
+import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
+import io.github.reactiveraft.core.runtime.internal.group.MachineUse;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,6 +35,7 @@ import java.util.function.LongConsumer;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import reactor.core.scheduler.Schedulers;
 
 /**
  * A leader that executes commands and runs ahead of its commits. Every handler uses up the time of its batch, so a
@@ -45,6 +51,10 @@ class ExecutionStageTest extends FrontendFixture {
 
     private LongConsumer duringHandler = command -> {};
     private int openDraftCount;
+    private boolean allowsRunAhead = true;
+    private boolean areHandlersHeld;
+    private final List<Runnable> heldHandlers = new ArrayList<>();
+    private ExecutionStage<Long> stage;
     private ClientFrontend<Long, Long, Long> frontend;
 
     @BeforeEach
@@ -58,8 +68,8 @@ class ExecutionStageTest extends FrontendFixture {
         frontend = leading();
         Replica<Long, Long> replica = new Replica<>(machine);
         replica.apply(EntryBatch.encode(SESSION, 1, 0, List.of(Proposal.openSession(Duration.ofHours(1)))), SESSION);
-        ExecutionStage<Long> stage = new ExecutionStage<>(
-                bench.group(),
+        stage = new ExecutionStage<>(
+                groupWithHeldHandlers(),
                 lab.loop,
                 replica,
                 frontend.proposals(),
@@ -142,13 +152,114 @@ class ExecutionStageTest extends FrontendFixture {
     @Test
     void nothingIsBuiltOnWritesThatAnotherEntryHasDisplaced() {
         duringHandler = command -> lab.loop.emit(new Event.Proposed(List.of(Proposal.noop()), 0));
+
         submit(1, 2);
+
+        assertSecondWaitsForTheCommit();
+    }
+
+    @Test
+    void nothingIsBuiltOnWritesOfAnEarlierTermThatAreAtTheirPlannedIndex() {
+        long term = lab.view().term();
+        long committed = lab.view().log().lastIndex();
+        lab.happens(new Event.Proposed(List.of(Proposal.noop(), Proposal.noop()), 0));
+        areHandlersHeld = true;
+        submit(1, 2);
+        EntryBatch ofOther = EntryBatch.encode(committed + 1, term + 1, 1 << 30, List.of(Proposal.noop()));
+        lab.happens(new Event.AppendReceived(
+                -1,
+                Words.sender(Words.N2),
+                new AppendEntries(term + 1, Words.N2, new EntryId(term, committed), 0, ofOther)));
+        lab.write();
+        lab.lead().commitAll();
+        stage.applied(lab.view().term());
+        assertThat(lab.view().log().lastIndex()).isEqualTo(committed + 2);
+
+        areHandlersHeld = false;
+        heldHandlers.forEach(Runnable::run);
+
+        assertSecondWaitsForTheCommit();
+    }
+
+    @Test
+    void nothingRunsAheadIfTheStateMachineForbidsIt() {
+        allowsRunAhead = false;
+
+        submit(1, 2);
+
+        assertSecondWaitsForTheCommit();
+    }
+
+    @Test
+    void nothingRunsAheadOfAnEntryThatMaySwitchTheCommandVersion() {
+        submit(1);
+        frontend.proposals().append(Proposal.noop(), () -> {}).subscribe();
+        pass(Duration.ofMillis(500));
+
+        submit(2);
+
+        assertSecondWaitsForTheCommit();
+    }
+
+    @Test
+    void nothingMoreIsBuiltOnWritesWhoseSessionHasExpired() {
+        long index = lab.view().log().lastIndex() + 1;
+        submit(1, 2);
+        pass(Duration.ofMillis(500));
+
+        lab.loop.execute(() -> frontend.proposals().applied(index, Applied.expired()));
+        submit(3);
+        pass(Duration.ofMillis(500));
+
+        assertThat(seen).containsExactly(List.of(1L), List.of(1L, 2L));
+    }
+
+    @Test
+    void leaderRunsAheadAgainAfterAHandoverThatHasRefusedManyBatches() {
+        lab.happens(new Event.HandoverAsked(Words.N2));
+        submit(LongStream.range(20, 50).toArray());
+        lab.happens(new Event.HandoverLapsed(lab.view().epoch()));
+        seen.clear();
+
+        submit(1, 2);
+        pass(Duration.ofMillis(500));
+
+        assertThat(seen).containsExactly(List.of(1L), List.of(1L, 2L));
+    }
+
+    private void assertSecondWaitsForTheCommit() {
         pass(Duration.ofMillis(500));
         assertThat(seen).containsExactly(List.of(1L));
 
         lab.commitAll();
 
         assertThat(seen).containsExactly(List.of(1L), List.of(2L));
+    }
+
+    private GroupContext groupWithHeldHandlers() {
+        GroupContext given = bench.group();
+        return new GroupContext(
+                given.settings(),
+                given.loop(),
+                given.time(),
+                given.random(),
+                given.observer(),
+                given.threads(),
+                given.files(),
+                given.host(),
+                new MachineUse(),
+                Schedulers.fromExecutor(task -> {
+                    if (areHandlersHeld) {
+                        heldHandlers.add(task);
+                    } else {
+                        task.run();
+                    }
+                }),
+                given.failing(),
+                given.oneWay(),
+                given.heap(),
+                bench.speed,
+                bench.probations);
     }
 
     private void submit(long... commands) {
@@ -192,7 +303,7 @@ class ExecutionStageTest extends FrontendFixture {
 
         @Override
         public boolean mayRunAhead() {
-            return true;
+            return allowsRunAhead;
         }
 
         @Override

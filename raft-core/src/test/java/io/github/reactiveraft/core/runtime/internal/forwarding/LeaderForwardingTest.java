@@ -79,12 +79,17 @@ class LeaderForwardingTest {
 
         hear(forwarding.submit(N2, new Ticket(1, 2, 1), COMMAND, () -> true));
         hear(forwarding.submit(N2, new Ticket(2, 5, 3), COMMAND, () -> true));
-        hear(forwarding.submit(N2, new Ticket(2, 6, 4), COMMAND, () -> true));
+        forwarding
+                .submit(N2, new Ticket(2, 6, 4), COMMAND, () -> true)
+                .subscribe()
+                .dispose();
+        bench.n2.last().answer(ForwardedAnswers.done(RESULT));
+        hear(forwarding.submit(N2, new Ticket(2, 7, 5), COMMAND, () -> true));
 
         assertThat(bench.n2.calls())
                 .extracting(call -> call.request() instanceof Forward forward ? forward.ticket() : null)
                 .filteredOn(Objects::nonNull)
-                .containsExactly(new Ticket(1, 1, 0), new Ticket(2, 5, 3));
+                .containsExactly(new Ticket(1, 1, 0), new Ticket(2, 5, 3), new Ticket(2, 7, 5));
     }
 
     static Stream<Arguments> failures() {
