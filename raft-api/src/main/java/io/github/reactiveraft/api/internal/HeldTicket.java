@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which ticket the next attempt of one command has. It is the same after any refusal, so even a wrong refusal
- * cannot make the command run twice: the replicas recognise the ticket. The ticket is replaced only if its session has
+ * cannot make the command run twice: the replicas recognise the ticket. The ticket is replaced if its session has
  * expired, or if the client has moved to another cluster. For any thread.
  */
 public final class HeldTicket {
@@ -51,6 +51,13 @@ public final class HeldTicket {
         } else if (taken != null && !isWaiting) {
             isWaiting = true;
             taken.session().onWaiting();
+        }
+    }
+
+    /** An attempt was certainly not queued. If it was the only one with this ticket, the next gets a new ticket. */
+    public synchronized void giveBackAfterFirstAttempt() {
+        if (!isWaiting) {
+            giveBack();
         }
     }
 

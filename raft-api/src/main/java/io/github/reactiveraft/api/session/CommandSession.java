@@ -5,6 +5,7 @@ import io.github.reactiveraft.api.RaftException.OutcomeUnknown;
 import io.github.reactiveraft.api.RaftException.SessionExpired;
 import io.github.reactiveraft.api.internal.ClientSessions;
 import io.github.reactiveraft.api.internal.HeldTicket;
+import io.github.reactiveraft.api.internal.compat.LegacyOverload;
 import io.github.reactiveraft.api.model.Ticket;
 import java.time.Duration;
 import java.util.Collections;
@@ -111,7 +112,11 @@ public final class CommandSession {
             Supplier<Duration> left,
             boolean mayBeginAnew) {
         RaftException known = known(failure);
-        held.onFailure(known);
+        if (LegacyOverload.is(known)) {
+            held.giveBackAfterFirstAttempt();
+        } else {
+            held.onFailure(known);
+        }
         if (known instanceof SessionExpired && mayBeginAnew) {
             return Mono.defer(() -> send(held, attempt, left, false));
         }

@@ -6,6 +6,7 @@ import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.Codecs;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.internal.RetryScope;
+import io.github.reactiveraft.api.internal.compat.LegacyOverload;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.Ticket;
 import java.time.Duration;
@@ -48,7 +49,9 @@ class KeptTicketTest {
     }
 
     static Stream<RaftException> refusals() {
-        return Stream.of(new RaftException.Unavailable("hands over"), new RaftException.Overloaded("is full"));
+        return Stream.of(
+                new RaftException.Unavailable("hands over"),
+                LegacyOverload.decode("is full", LegacyOverload.KEEP_TICKET));
     }
 
     @ParameterizedTest
@@ -137,6 +140,27 @@ class KeptTicketTest {
         submitOthers(1);
 
         assertThat(cluster.latest).isEqualTo(new Ticket(3, 1, 0));
+    }
+
+    @Test
+    void overloadOfAnEarlierReleaseLeavesTheNextCommandWithoutALag() {
+        cluster.executesRefused = false;
+        cluster.refusal = LegacyOverload.decode("is full", "");
+        submit(REFUSED);
+
+        submitOthers(1);
+
+        assertThat(cluster.latest).isEqualTo(new Ticket(1, 2, 0));
+        assertRunsOnceWhenTheRefusalsEnd();
+    }
+
+    @Test
+    void overloadOfAnEarlierReleaseTakesNoTicketThatWasRefusedBefore() {
+        submit(REFUSED);
+
+        cluster.refusal = LegacyOverload.decode("is full", "");
+
+        assertRunsOnceWhenTheRefusalsEnd();
     }
 
     @Test

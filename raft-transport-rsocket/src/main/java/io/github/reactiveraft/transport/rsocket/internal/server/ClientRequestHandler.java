@@ -91,7 +91,9 @@ final class ClientRequestHandler implements RSocket {
         this.maxBytes = local.entryBytes();
         this.connection = connection;
         connection.refuseWith((stream, header) -> () -> connection.sendFrame(
-                stream, ErrorFrameCodec.encode(connection.alloc(), stream, ClientErrors.encode(outOfMemory(), false))));
+                stream,
+                ErrorFrameCodec.encode(
+                        connection.alloc(), stream, ClientErrors.encode(outOfMemory(), connection.wantsReasons()))));
     }
 
     private static RaftException outOfMemory() {

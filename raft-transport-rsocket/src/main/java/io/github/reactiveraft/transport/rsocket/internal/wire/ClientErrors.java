@@ -4,6 +4,7 @@ import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftException.Denied;
 import io.github.reactiveraft.api.RaftException.Denied.Reason;
 import io.github.reactiveraft.api.internal.FailureReason;
+import io.github.reactiveraft.api.internal.compat.LegacyOverload;
 import io.github.reactiveraft.api.internal.compat.ReleasedTexts;
 import io.rsocket.exceptions.ApplicationErrorException;
 import io.rsocket.exceptions.RejectedSetupException;
@@ -38,15 +39,21 @@ public final class ClientErrors {
 
     /** Only a client that has asked for reasons may get one: any other would not know the code. */
     public static String text(RaftException failure, boolean withReason) {
-        // An overload has no reason, and comes in floods, so its words are not searched.
-        String reason =
-                withReason && !(failure instanceof RaftException.Overloaded) ? ReleasedTexts.nameToSend(failure) : "";
+        if (withReason && failure instanceof RaftException.Overloaded) {
+            // Overloads come in floods, so their words are not searched.
+            return text("OVERLOADED:" + LegacyOverload.KEEP_TICKET, failure);
+        }
+        String reason = withReason ? ReleasedTexts.nameToSend(failure) : "";
         return reason.isEmpty() ? text(failure) : text(failure).replaceFirst(" ", ":" + reason + " ");
     }
 
     public static String text(RaftException failure) {
+        return text(code(failure), failure);
+    }
+
+    private static String text(String code, RaftException failure) {
         String message = String.valueOf(failure.getMessage());
-        return code(failure) + " " + message.substring(0, Math.min(message.length(), MAX_LENGTH));
+        return code + " " + message.substring(0, Math.min(message.length(), MAX_LENGTH));
     }
 
     private static String code(RaftException failure) {
@@ -160,14 +167,14 @@ public final class ClientErrors {
         int space = text.indexOf(' ');
         String[] code = text.substring(0, Math.max(space, 0)).split(":", 2);
         String words = text.substring(space + 1);
-        FailureReason reason = code[0].equals("OVERLOADED")
-                ? FailureReason.UNSPECIFIED
-                : ReleasedTexts.reasonOf(code.length > 1 ? code[1] : "", words);
+        String name = code.length > 1 ? code[1] : "";
+        FailureReason reason =
+                code[0].equals("OVERLOADED") ? FailureReason.UNSPECIFIED : ReleasedTexts.reasonOf(name, words);
         String message = node + ": " + words;
         return reason.attachTo(
                 switch (code[0].toUpperCase(Locale.ROOT)) {
                     case "NOT_LEADER", "UNAVAILABLE", "CLOSED" -> new RaftException.Unavailable(message);
-                    case "OVERLOADED" -> new RaftException.Overloaded(message);
+                    case "OVERLOADED" -> LegacyOverload.decode(message, name);
                     case "COMPACTED" -> new RaftException.Compacted(message, availableFrom(words));
                     case "FOREIGN_POSITION" -> new RaftException.ForeignPosition(message);
                     case "REJECTED" -> rejected(node, words, reason, error);
