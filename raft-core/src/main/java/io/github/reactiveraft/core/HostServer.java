@@ -293,7 +293,7 @@ public final class HostServer {
         Path directory = setup.directory;
         HostStorage storage = directory == null
                 ? Objects.requireNonNull(setup.storage)
-                : new HostDirectory(directory, adopted != null, threads.background());
+                : new HostDirectory(directory, adopted != null, threads.background(), threads.records());
         SplittableRandom seeds =
                 new SplittableRandom(Objects.requireNonNullElseGet(setup.node.random, SecureRandom::new)
                         .nextLong());

@@ -174,7 +174,9 @@ class LastSyncTest {
         assertThat(RaftStorage.on(disk).inspect().verdict()).isEqualTo(StorageVerdict.CORRUPT);
         assertThatThrownBy(() -> open(disk))
                 .isInstanceOf(StorageException.class)
-                .hasMessageContaining("though the file last-sync says that one was synced");
+                .hasMessageContaining("though the file last-sync says that one was synced")
+                .hasMessageContaining("is the only voter")
+                .hasMessageNotContaining("start the node empty");
 
         disk.delete(LastSync.NAME);
         assertThat(open(disk).lastIndex()).isEqualTo(6);

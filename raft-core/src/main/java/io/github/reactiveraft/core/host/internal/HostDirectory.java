@@ -26,6 +26,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The files of a host in a directory. The catalog's files are at its top, unless that was a single node's; see
@@ -40,9 +41,11 @@ public final class HostDirectory implements JournalStorage {
     private final Path catalog;
     private final Path groups;
     private final Executor background;
+    private final Executor records;
 
     /** @param isOfNode whether the files of a single node are still at the top */
-    public HostDirectory(Path root, boolean isOfNode, Executor background) {
+    public HostDirectory(Path root, boolean isOfNode, Executor background, Executor records) {
+        this.records = records;
         this.root = root.toAbsolutePath();
         this.catalog = isOfNode ? this.root.resolve(HostAdmin.CATALOG_GROUP) : AdoptedFiles.catalogIn(this.root);
         this.groups = this.root.resolve("groups");
@@ -51,7 +54,7 @@ public final class HostDirectory implements JournalStorage {
 
     @Override
     public LogStorage catalogLog() {
-        return logIn(catalog);
+        return logIn(catalog, null);
     }
 
     @Override
@@ -61,15 +64,12 @@ public final class HostDirectory implements JournalStorage {
 
     @Override
     public LogStorage log(GroupId group) {
-        return logIn(groups.resolve(group.toString()));
+        return logIn(groups.resolve(group.toString()), null);
     }
 
     @Override
     public LogStorage log(GroupId group, JournalAccess access) {
-        return new FileLogStorage(
-                new SystemDisk(groups.resolve(group.toString()), background),
-                SegmentSizes.of(SEGMENTS.segmentBytes(), true),
-                access);
+        return logIn(groups.resolve(group.toString()), access);
     }
 
     @Override
@@ -96,10 +96,9 @@ public final class HostDirectory implements JournalStorage {
         return found;
     }
 
-    private LogStorage logIn(Path directory) {
-        return RaftStorage.on(new SystemDisk(directory, background))
-                .with(SEGMENTS)
-                .growingLog();
+    private LogStorage logIn(Path directory, @Nullable JournalAccess access) {
+        return new FileLogStorage(
+                new SystemDisk(directory, background), SegmentSizes.of(SEGMENTS.segmentBytes(), true), access, records);
     }
 
     /** Also completes the deletions that a crash has interrupted. */

@@ -18,7 +18,8 @@ import reactor.core.scheduler.Schedulers;
  * The pools of a host. Work in one may wait for work in another, so they are separate. Those for state machines that
  * block get their threads when they are first used.
  *
- * @param background for the storage's own work
+ * @param background for the storage's own work, which a write may have to wait for
+ * @param records for the records of the last sync; as many as for {@code io}, so that they keep up with the syncs
  * @param starts for the application's functions that create state machines
  * @param end lets the threads end after their last task
  */
@@ -27,6 +28,7 @@ public record HostThreads(
         Scheduler io,
         Scheduler journal,
         Executor background,
+        Executor records,
         Scheduler starts,
         Scheduler state,
         Scheduler queries,
@@ -36,7 +38,7 @@ public record HostThreads(
     private static final int START_THREADS = 4;
 
     public static HostThreads lent(Scheduler loops, Scheduler io) {
-        return new HostThreads(loops, io, io, Runnable::run, io, io, io, io, () -> {});
+        return new HostThreads(loops, io, io, Runnable::run, Runnable::run, io, io, io, io, () -> {});
     }
 
     public static HostThreads own(NodeId self, int loopCount, int blockingCount) {
@@ -47,21 +49,23 @@ public record HostThreads(
         ThreadPoolExecutor io = pool("raft-io-" + self, blockingCount);
         ThreadPoolExecutor journal = pool("raft-journal-" + self, 1);
         ThreadPoolExecutor background = pool("raft-disk-" + self, BACKGROUND_THREADS);
+        ThreadPoolExecutor records = pool("raft-last-sync-" + self, blockingCount);
         ThreadPoolExecutor starts = pool("raft-start-" + self, START_THREADS);
         ThreadPoolExecutor state = pool("raft-state-" + self, blockingCount);
         ThreadPoolExecutor queries = pool("raft-query-" + self, blockingCount);
         ThreadPoolExecutor files = pool("raft-files-" + self, blockingCount);
-        Stream.of(loops, io, journal, background, starts).forEach(ThreadPoolExecutor::prestartAllCoreThreads);
+        Stream.of(loops, io, journal, background, records, starts).forEach(ThreadPoolExecutor::prestartAllCoreThreads);
         return new HostThreads(
                 Schedulers.fromExecutorService(loops),
                 Schedulers.fromExecutor(io),
                 Schedulers.fromExecutor(journal),
                 background,
+                records,
                 Schedulers.fromExecutor(starts),
                 Schedulers.fromExecutor(state),
                 Schedulers.fromExecutor(queries),
                 Schedulers.fromExecutor(files),
-                () -> Stream.of(loops, io, journal, background, starts, state, queries, files)
+                () -> Stream.of(loops, io, journal, background, records, starts, state, queries, files)
                         .forEach(ThreadPoolExecutor::shutdown));
     }
 

@@ -4,15 +4,20 @@ import io.github.reactiveraft.core.storage.Disk;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
 
 /** Runs file work that nobody waits for. {@link #check} and {@link #await} report its failure. */
 public final class BackgroundWork {
 
-    private final Disk disk;
+    private final Executor executor;
     private CompletableFuture<Void> latest = CompletableFuture.completedFuture(null);
 
     public BackgroundWork(Disk disk) {
-        this.disk = disk;
+        this(disk.background());
+    }
+
+    public BackgroundWork(Executor executor) {
+        this.executor = executor;
     }
 
     @FunctionalInterface
@@ -30,7 +35,7 @@ public final class BackgroundWork {
                         throw new CompletionException(e);
                     }
                 },
-                disk.background());
+                executor);
     }
 
     public boolean isBusy() {

@@ -15,6 +15,9 @@ public final class StorageErrors {
             + " directory aside, start the node empty, and re-add it. Do not start it from an older copy, which would"
             + " forget votes and entries";
 
+    private static final String ONLY_VOTER_ADVICE = ". Nothing was changed. This member is the only voter, so no other"
+            + " can repair its log: check the device, keep a copy of the directory, and restore a backup";
+
     private static final String SNAPSHOT_ADVICE =
             ". The node puts the file aside and stops. Check the device and start the node again:"
                     + " it uses the previous snapshot and the log, or fetches what is missing from other members";
@@ -27,6 +30,13 @@ public final class StorageErrors {
 
     public static StorageException corrupt(String path, long offset, String what) {
         return damaged(path, offset, what, ADVICE);
+    }
+
+    /** The same damage with the advice for a member that cannot get its entries back from others. */
+    public static StorageException ofOnlyVoter(StorageException corrupt) {
+        return FailureDetail.find(corrupt, Damage.class)
+                .map(damage -> damaged(damage.path(), damage.offset(), damage.what(), ONLY_VOTER_ADVICE))
+                .orElse(corrupt);
     }
 
     private static StorageException damaged(String path, long offset, String what, String advice) {

@@ -42,6 +42,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
@@ -66,6 +67,7 @@ public final class FileLogStorage implements LogStorage, WatchedDirectory, Journ
     private final SegmentSizes sizes;
     private final DeletedFilesCheck deletedFiles;
     private final @Nullable JournalAccess access;
+    private final Executor records;
     private @Nullable Closeable lock;
     private @Nullable OpenDirectoryFiles files;
     private @Nullable OpenLog log;
@@ -80,6 +82,12 @@ public final class FileLogStorage implements LogStorage, WatchedDirectory, Journ
 
     /** @param access null for a log that always syncs by itself */
     public FileLogStorage(Disk disk, SegmentSizes sizes, @Nullable JournalAccess access) {
+        this(disk, sizes, access, disk.background());
+    }
+
+    /** @param records stores the record of the last sync, for which no write may have to wait */
+    public FileLogStorage(Disk disk, SegmentSizes sizes, @Nullable JournalAccess access, Executor records) {
+        this.records = records;
         this.access = access;
         this.disk = disk;
         this.sizes = sizes;
@@ -132,7 +140,8 @@ public final class FileLogStorage implements LogStorage, WatchedDirectory, Journ
                 found,
                 identity,
                 sizes,
-                journals.replayFor(disk, names, found.identity(), found.state().incarnation()));
+                journals.replayFor(disk, names, found.identity(), found.state().incarnation()),
+                records);
         log = recovering;
         JournalAccess given = access;
         if (given != null) {

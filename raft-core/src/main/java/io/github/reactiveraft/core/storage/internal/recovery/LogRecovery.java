@@ -8,6 +8,7 @@ import io.github.reactiveraft.core.storage.internal.file.AtomicFile;
 import io.github.reactiveraft.core.storage.internal.file.ForcedRecoveryFile;
 import io.github.reactiveraft.core.storage.internal.file.LastSync;
 import io.github.reactiveraft.core.storage.internal.file.MissingTailFile;
+import io.github.reactiveraft.core.storage.internal.file.StorageErrors;
 import io.github.reactiveraft.core.storage.internal.journal.JournalMark;
 import io.github.reactiveraft.core.storage.internal.journal.JournalReplay;
 import io.github.reactiveraft.core.storage.internal.journal.ReplayedFile;
@@ -176,7 +177,7 @@ final class LogRecovery {
     private void requireOthers(LogScanResult log) {
         StorageException damage = report.firstDamage();
         if (damage != null && isAlone(log)) {
-            throw damage;
+            throw StorageErrors.ofOnlyVoter(damage);
         }
     }
 

@@ -30,6 +30,7 @@ import io.github.reactiveraft.core.storage.internal.snapshot.SnapshotFiles;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /** The open log: recovers it, and then writes and reads it. */
@@ -49,7 +50,13 @@ final class OpenLog {
     private final List<LogIndex> stranded;
 
     /** Recovers the log and stores the new opening number. Refuses unusable directories before any change. */
-    OpenLog(Disk disk, OpenDirectoryFiles files, StorageIdentity identity, SegmentSizes sizes, JournalReplay replay)
+    OpenLog(
+            Disk disk,
+            OpenDirectoryFiles files,
+            StorageIdentity identity,
+            SegmentSizes sizes,
+            JournalReplay replay,
+            Executor records)
             throws IOException {
         this.background = new BackgroundWork(disk);
         this.files = files;
@@ -79,7 +86,7 @@ final class OpenLog {
             identityFile.replace(files.identity().withInitialMembers(identity.founders()));
         }
         Incarnation next = incarnation().opened(identity.newIncarnation());
-        this.recorder = new SyncRecorder(disk, files.names().contains(LastSync.NAME), next, appender.synced());
+        this.recorder = new SyncRecorder(disk, records, files.names().contains(LastSync.NAME), next, appender.synced());
         files.state().begin(identity.newIncarnation());
     }
 

@@ -9,6 +9,7 @@ import io.github.reactiveraft.core.storage.internal.file.LastSyncFile;
 import io.github.reactiveraft.core.storage.internal.journal.JournalMark;
 import io.github.reactiveraft.core.storage.internal.log.LogPosition;
 import java.io.IOException;
+import java.util.concurrent.Executor;
 
 /** Keeps the {@link LastSync} of an open log. One call at a time. */
 final class SyncRecorder {
@@ -16,7 +17,6 @@ final class SyncRecorder {
     private final LastSyncFile file;
     private final long writer;
 
-    /** Not that of the segments, for which a write may have to wait. */
     private final BackgroundWork background;
 
     /** Each task stores the latest position, so tasks that have queued up cost only one sync. */
@@ -28,10 +28,11 @@ final class SyncRecorder {
      *
      * @param isPresent whether the recovery has found the file, and so has made its name durable
      */
-    SyncRecorder(Disk disk, boolean isPresent, Incarnation start, LogPosition recovered) throws IOException {
+    SyncRecorder(Disk disk, Executor executor, boolean isPresent, Incarnation start, LogPosition recovered)
+            throws IOException {
         this.file = new LastSyncFile(disk, LastSync.NAME, isPresent);
         this.writer = JournalMark.logOf(start);
-        this.background = new BackgroundWork(disk);
+        this.background = new BackgroundWork(executor);
         this.latest = recovered;
         file.store(new LastSync(
                 writer, JournalMark.logBefore(start), recovered.segment(), recovered.position(), EntryId.NONE));
