@@ -39,12 +39,14 @@ public final class LostMajority {
     private final List<Survivor> survivors;
     private final Survivor best;
 
+    /** @param hasLostEnd whether its log is shorter than its last sync, so that it counts towards no majority */
     private record Survivor(
             RaftStorage storage,
             StorageInspection found,
             Membership membership,
             @Nullable ClusterIdentity cluster,
-            boolean isChosen) {
+            boolean isChosen,
+            boolean hasLostEnd) {
 
         InspectedIdentity identity() {
             return Objects.requireNonNull(found.identity(), "identity");
@@ -72,7 +74,8 @@ public final class LostMajority {
     }
 
     /**
-     * Reads the directories that are left, and changes nothing.
+     * Reads the directories that are left, and changes nothing. A log that has lost only its end is taken up to there,
+     * but counts towards no majority.
      *
      * @throws StorageException if one is in use, damaged or empty, or if they do not belong together
      * @throws IllegalArgumentException if there is none
@@ -90,14 +93,21 @@ public final class LostMajority {
     }
 
     private static Survivor read(RaftStorage storage) {
-        try (DirectoryInspector inspector = DirectoryInspector.open(storage.disk())) {
-            return read(storage, inspector);
+        try {
+            try (DirectoryInspector whole = DirectoryInspector.open(storage.disk())) {
+                if (whole.damage() == null) {
+                    return read(storage, whole, false);
+                }
+            }
+            try (DirectoryInspector upToDamage = DirectoryInspector.open(storage.disk(), true)) {
+                return read(storage, upToDamage, true);
+            }
         } catch (IOException e) {
             throw StorageErrors.unreadable(storage.disk().locate(""), e);
         }
     }
 
-    private static Survivor read(RaftStorage storage, DirectoryInspector inspector) {
+    private static Survivor read(RaftStorage storage, DirectoryInspector inspector, boolean hasLostEnd) {
         StorageInspection found = inspector.inspection();
         StorageException damage = inspector.damage();
         if (damage != null) {
@@ -117,7 +127,8 @@ public final class LostMajority {
                     found.directory() + " has no entries, so there is nothing to go on from: leave it out. If no"
                             + " directory has entries, restore a backup, or start all members empty to bootstrap a new cluster");
         }
-        return new Survivor(storage, found, inspector.membership(), inspector.cluster(), inspector.isChosen());
+        return new Survivor(
+                storage, found, inspector.membership(), inspector.cluster(), inspector.isChosen(), hasLostEnd);
     }
 
     private static StorageException unfit(String why) {
@@ -245,6 +256,7 @@ public final class LostMajority {
         long data = best.membership().dataOf(left.node());
         return voters.contains(left.node())
                 && left.found().verdict().isSound()
+                && !left.hasLostEnd()
                 && (data == 0 ? best.cluster() == null : data == left.identity().incarnation());
     }
 
@@ -295,7 +307,7 @@ public final class LostMajority {
             throw new IllegalStateException("A majority is left: start its nodes");
         }
         Disk disk = best.storage().disk();
-        try (DirectoryInspector now = DirectoryInspector.open(disk)) {
+        try (DirectoryInspector now = DirectoryInspector.open(disk, best.hasLostEnd())) {
             if (!now.inspection().equals(best.found())) {
                 throw unfit(best.found().directory() + " has changed since it was read: begin again");
             }

@@ -15,6 +15,7 @@ import io.github.reactiveraft.api.spi.LogWrite;
 import io.github.reactiveraft.api.spi.StorageException;
 import io.github.reactiveraft.api.spi.StorageIdentity;
 import io.github.reactiveraft.core.storage.DiskFile;
+import io.github.reactiveraft.core.storage.LostMajority;
 import io.github.reactiveraft.core.storage.RaftStorage;
 import io.github.reactiveraft.core.storage.StorageVerdict;
 import io.github.reactiveraft.core.storage.internal.file.AtomicFile;
@@ -165,7 +166,7 @@ class LastSyncTest {
     }
 
     @Test
-    void onlyVoterRefusesToStartUntilTheRecordIsDeleted() throws IOException {
+    void onlyVoterRefusesToStartUntilItIsRecoveredByForce() throws IOException {
         identity = new StorageIdentity("counter", "main", NodeId.of("n1"), LogStorageContract.voters("n1"), 7, 1024);
         write(10);
         storage.close();
@@ -178,8 +179,13 @@ class LastSyncTest {
                 .hasMessageContaining("is the only voter")
                 .hasMessageNotContaining("start the node empty");
 
-        disk.delete(LastSync.NAME);
-        assertThat(open(disk).lastIndex()).isEqualTo(6);
+        LostMajority left = LostMajority.of(List.of(RaftStorage.on(disk)));
+        assertThat(left.isMajorityLeft()).isFalse();
+        assertThat(left.lastEntry().index()).isEqualTo(6);
+        left.unsafeRecover();
+
+        assertThat(RaftStorage.on(disk).inspect().verdict().isSound()).isTrue();
+        assertThat(open(disk).hardState().term()).isGreaterThan(Integer.MAX_VALUE);
     }
 
     @Test

@@ -52,6 +52,7 @@ public final class DirectoryInspector implements Closeable {
     private final SnapshotInspector snapshots;
     private final LogInspector log;
     private final JournalReader journals;
+    private final boolean acceptsLostEnd;
     private JournalReplay replay = JournalReplay.NONE;
     private @Nullable StorageInspection inspection;
     private Membership membership = Membership.NONE;
@@ -59,7 +60,8 @@ public final class DirectoryInspector implements Closeable {
     private @Nullable ClusterIdentity cluster;
     private boolean isChosen;
 
-    private DirectoryInspector(Disk disk, @Nullable Closeable lock, JournalReader journals) {
+    private DirectoryInspector(Disk disk, @Nullable Closeable lock, JournalReader journals, boolean acceptsLostEnd) {
+        this.acceptsLostEnd = acceptsLostEnd;
         this.journals = journals;
         this.disk = disk;
         this.lock = lock;
@@ -70,8 +72,14 @@ public final class DirectoryInspector implements Closeable {
 
     /** Locks the directory and reads everything once. The caller must close the result. */
     public static DirectoryInspector open(Disk writable) throws IOException {
+        return open(writable, false);
+    }
+
+    /** @param acceptsLostEnd whether to ignore the {@link LastSync}, as the start after a forced recovery does */
+    public static DirectoryInspector open(Disk writable, boolean acceptsLostEnd) throws IOException {
         Disk disk = new ReadOnlyDisk(writable);
-        DirectoryInspector inspector = new DirectoryInspector(disk, lock(disk), JournalReader.beside(writable));
+        DirectoryInspector inspector =
+                new DirectoryInspector(disk, lock(disk), JournalReader.beside(writable), acceptsLostEnd);
         boolean opened = false;
         try {
             inspector.inspect();
@@ -275,7 +283,17 @@ public final class DirectoryInspector implements Closeable {
     }
 
     private LastSync lastSync(@Nullable HardStateSlot slot) throws IOException {
-        return slot == null ? LastSync.NONE : LastSync.read(disk, LastSync.NAME, JournalMark.logOf(slot.incarnation()));
+        return slot == null || acceptsLostEnd || isRecoveryDue(slot.state().term())
+                ? LastSync.NONE
+                : LastSync.read(disk, LastSync.NAME, JournalMark.logOf(slot.incarnation()));
+    }
+
+    private boolean isRecoveryDue(long term) throws IOException {
+        try {
+            return owner != null && ForcedRecoveryFile.isDue(disk, owner, term);
+        } catch (StorageException reportedByNoteDecision) {
+            return false;
+        }
     }
 
     private EntryId latestMissing(List<EntryId> claims) {

@@ -78,9 +78,7 @@ final class LogRecovery {
         if (isSuspect) {
             scan.suspect();
         }
-        LastSync lastSync = LastSync.read(
-                disk, LastSync.NAME, JournalMark.logOf(files.state().incarnation()));
-        scan.read(files.segments().subList(leftOverCount, files.segments().size()), replay.synced(), lastSync);
+        scan.read(files.segments().subList(leftOverCount, files.segments().size()), replay.synced(), lastSync());
         SegmentScan.End end = scan.end();
         endOfEntries = scan.endOfEntries();
         findLastKnown(scan);
@@ -115,6 +113,15 @@ final class LogRecovery {
             MissingTailFile.delete(disk);
         }
         return end;
+    }
+
+    /** A forced recovery has accepted the loss of whatever follows the entry that it names. */
+    private LastSync lastSync() throws IOException {
+        return ForcedRecoveryFile.isDue(
+                        disk, files.identity().owner(), files.state().state().term())
+                ? LastSync.NONE
+                : LastSync.read(
+                        disk, LastSync.NAME, JournalMark.logOf(files.state().incarnation()));
     }
 
     /** See {@link LogScan#endOfEntries}; durable after {@link #run}. */
