@@ -3,7 +3,6 @@ package io.github.reactiveraft.recipes;
 import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.session.SubscriberHooks;
-import io.github.reactiveraft.api.session.UnfinishedChange;
 import io.github.reactiveraft.recipes.MessageTypes.Numeric;
 import io.github.reactiveraft.recipes.internal.LogSanitizer;
 import java.time.Duration;
@@ -86,14 +85,17 @@ public final class DelayedQueue<T> {
 
     /**
      * Removes all items that are ready or delayed, and emits their number. This is not atomic: it removes batches of
-     * 10,000 items, so items that are offered meanwhile may be removed too. If a batch after the first one fails,
-     * {@link RaftException#isDefinitelyNotDone} is false, whatever the type of the error.
+     * 10,000 items, so items that are offered meanwhile may be removed too. If a batch after the first one fails, the
+     * error is {@link RaftException.OutcomeUnknown}.
      */
     public Mono<Long> clear() {
         Mono<Long> batch =
                 client.submit(() -> new QueueSizeAndRemovalRules.Clear(name)).map(Numeric::value);
-        return batch.concatWith(
-                        batch.onErrorMap(UnfinishedChange::markEvenRefusal).repeat())
+        Mono<Long> laterBatch = batch.onErrorMap(
+                failure -> failure instanceof RaftException refusal && refusal.isDefinitelyNotDone(),
+                refusal -> new RaftException.OutcomeUnknown(
+                        "Only some items were removed: " + refusal.getMessage(), refusal));
+        return batch.concatWith(laterBatch.repeat())
                 .takeUntil(count -> count < QueueSizeAndRemovalRules.MOST_CLEARED)
                 .reduce(Long::sum)
                 .as(UserCodeBoundary::around);

@@ -48,9 +48,7 @@ class QueueTest extends RecipesFixture {
                 .switchIfEmpty(Mono.error(() -> new RaftException.Unavailable("No leader")));
         Mono<Long> clear = clearWith(answer);
 
-        verify(clear)
-                .verifyErrorMatches(failure ->
-                        failure instanceof RaftException.Unavailable afterBatch && !afterBatch.isDefinitelyNotDone());
+        verify(clear).verifyError(RaftException.OutcomeUnknown.class);
         verify(clear)
                 .verifyErrorMatches(
                         failure -> failure instanceof RaftException.Unavailable atOnce && atOnce.isDefinitelyNotDone());
