@@ -13,7 +13,6 @@ import io.github.reactiveraft.api.spi.LogStorage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
@@ -111,10 +110,9 @@ class GoldenFilesTest {
 
         byte[] record = Files.readAllBytes(directory.resolve("last-sync"));
 
-        assertThat(HexFormat.of().formatHex(record, 0, 72))
+        assertThat(HexFormat.of().formatHex(record))
                 .isEqualTo("4652414653594e31010000006ec9420a30000000c9777be6" + "e0bd79358b674523e0bd79358b674523"
                         + "02000000000000002d06000000000000" + "03000000000000000600000000000000");
-        assertThat(Arrays.copyOfRange(record, 72, record.length)).isEqualTo(new byte[4096 - 72]);
     }
 
     private LogStorage copyOf(Path golden) throws IOException {

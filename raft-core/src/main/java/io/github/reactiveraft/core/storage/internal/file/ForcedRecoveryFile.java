@@ -4,6 +4,7 @@ import io.github.reactiveraft.api.model.EntryId;
 import io.github.reactiveraft.api.model.Era;
 import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.api.model.MembershipCodec;
+import io.github.reactiveraft.api.spi.StorageException;
 import io.github.reactiveraft.core.storage.Disk;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
@@ -64,6 +65,15 @@ public record ForcedRecoveryFile(
     public static boolean isDue(Disk disk, FileOwner owner, long nodeTerm) throws IOException {
         ForcedRecoveryFile decision = read(disk, disk.list(""), owner);
         return decision != null && nodeTerm < decision.term;
+    }
+
+    /** Like {@link #isDue}, for a caller that leaves the report of a damaged file to {@link #read}. */
+    public static boolean isIntactAndDue(Disk disk, FileOwner owner, long nodeTerm) throws IOException {
+        try {
+            return isDue(disk, owner, nodeTerm);
+        } catch (StorageException reportedElsewhere) {
+            return false;
+        }
     }
 
     /** Replaces any earlier file, durably. */

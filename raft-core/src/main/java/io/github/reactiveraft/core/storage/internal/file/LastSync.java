@@ -8,6 +8,8 @@ import java.io.IOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Where a sync of a log or a journal has ended. Whatever is invalid or missing before that position is damage, and no
@@ -25,21 +27,24 @@ public record LastSync(long writer, long formerWriter, long segment, long positi
     public static final String NAME = "last-sync";
     public static final LastSync NONE = of(0, 0, 0);
 
+    private static final Logger LOG = LoggerFactory.getLogger(LastSync.class);
     private static final long MAGIC = 0x314E_5953_4641_5246L;
     private static final int BODY_BYTES = 48;
-
-    /** Only a write of a whole page can replace a bad sector. */
-    private static final int FILE_BYTES = 4096;
 
     public static LastSync of(long writer, long segment, long position) {
         return new LastSync(writer, writer, segment, position, EntryId.NONE);
     }
 
-    /** Returns {@link #NONE} if the file is missing or damaged, or if it is that of another writer. */
+    /** Returns {@link #NONE} if the file is missing, damaged or unreadable, or if it is that of another writer. */
     public static LastSync read(Disk disk, String name, long writer) throws IOException {
         ByteBuffer block = ByteBuffer.allocate(ChecksummedBlock.OVERHEAD + BODY_BYTES);
         try (DiskFile file = TolerantFile.open(disk, name)) {
-            file.read(0, block);
+            try {
+                file.read(0, block);
+            } catch (IOException badSector) {
+                LOG.warn("The disk cannot read {}, so it proves nothing: check the device", disk.locate(name));
+                return NONE;
+            }
             ByteBuffer body = ChecksummedBlock.body(block.flip(), MAGIC, disk.locate(name), 0);
             LastSync found = new LastSync(
                     body.getLong(),
@@ -54,14 +59,12 @@ public record LastSync(long writer, long formerWriter, long segment, long positi
         }
     }
 
-    /** The content of the file. The block lies in one sector, so a power cut leaves either the old or the new one. */
+    /** The start of the file. It lies in one sector, so a power cut leaves either the old or the new one. */
     ByteBuffer encode() {
         ByteBuffer body = ChecksummedBlock.start(BODY_BYTES);
         body.putLong(writer).putLong(formerWriter).putLong(segment).putLong(position);
         body.putLong(closedWith.term()).putLong(closedWith.index());
-        return ByteBuffer.allocate(FILE_BYTES)
-                .put(ChecksummedBlock.finish(body, MAGIC))
-                .clear();
+        return ChecksummedBlock.finish(body, MAGIC);
     }
 
     boolean isAtSamePlace(LastSync other) {

@@ -5,6 +5,7 @@ import io.github.reactiveraft.core.storage.Disk;
 import io.github.reactiveraft.core.storage.DiskFile;
 import io.github.reactiveraft.core.storage.DiskFullException;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,9 +19,15 @@ public final class LastSyncFile {
 
     private static final Logger LOG = LoggerFactory.getLogger(LastSyncFile.class);
 
+    private static final int PAGE_BYTES = 4096;
+
     private final Disk disk;
     private final String name;
     private boolean isNameDurable;
+
+    /** Whether the file is from an earlier start. Only a write of a whole page can replace a bad sector in it. */
+    private boolean isOld;
+
     private boolean hasWarned;
     private LastSync durable = LastSync.NONE;
 
@@ -29,6 +36,7 @@ public final class LastSyncFile {
         this.disk = disk;
         this.name = name;
         this.isNameDurable = isNameDurable;
+        this.isOld = isNameDurable;
     }
 
     /** Stores a sync that has completed. If there is no room for that, the former record stays, and is still true. */
@@ -38,7 +46,9 @@ public final class LastSyncFile {
             return;
         }
         try (DiskFile file = disk.open(name, true)) {
-            file.write(0, sync.encode());
+            file.write(
+                    0,
+                    isOld ? ByteBuffer.allocate(PAGE_BYTES).put(sync.encode()).clear() : sync.encode());
             // Closing an idle log costs no sync: without the news of the close, damage only claims more.
             if (hasMoved) {
                 file.force();
@@ -47,6 +57,7 @@ public final class LastSyncFile {
                 disk.forceDirectory("");
             }
             isNameDurable = true;
+            isOld = false;
             hasWarned = false;
             durable = sync;
         } catch (DiskFullException | NoSuchFileException noRoomOrMoved) {

@@ -283,17 +283,13 @@ public final class DirectoryInspector implements Closeable {
     }
 
     private LastSync lastSync(@Nullable HardStateSlot slot) throws IOException {
-        return slot == null || acceptsLostEnd || isRecoveryDue(slot.state().term())
+        return slot == null
+                        || acceptsLostEnd
+                        || (owner != null
+                                && ForcedRecoveryFile.isIntactAndDue(
+                                        disk, owner, slot.state().term()))
                 ? LastSync.NONE
                 : LastSync.read(disk, LastSync.NAME, JournalMark.logOf(slot.incarnation()));
-    }
-
-    private boolean isRecoveryDue(long term) throws IOException {
-        try {
-            return owner != null && ForcedRecoveryFile.isDue(disk, owner, term);
-        } catch (StorageException reportedByNoteDecision) {
-            return false;
-        }
     }
 
     private EntryId latestMissing(List<EntryId> claims) {

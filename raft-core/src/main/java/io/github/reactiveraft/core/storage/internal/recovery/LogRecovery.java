@@ -117,7 +117,7 @@ final class LogRecovery {
 
     /** A forced recovery has accepted the loss of whatever follows the entry that it names. */
     private LastSync lastSync() throws IOException {
-        return ForcedRecoveryFile.isDue(
+        return ForcedRecoveryFile.isIntactAndDue(
                         disk, files.identity().owner(), files.state().state().term())
                 ? LastSync.NONE
                 : LastSync.read(
