@@ -14,7 +14,7 @@ public enum LegacyOverload {
     /** What later members send as the reason of an overload. */
     public static final String KEEP_TICKET = "KEEP_TICKET";
 
-    /** @param reason that came with the overload, or empty */
+    /** An overload that a member has sent with this reason, which is empty if there was none. */
     public static RaftException.Overloaded decode(String message, String reason) {
         RaftException.Overloaded overload = new RaftException.Overloaded(message);
         return reason.isEmpty() ? FailureDetail.attach(overload, OF_EARLIER_RELEASE) : overload;
