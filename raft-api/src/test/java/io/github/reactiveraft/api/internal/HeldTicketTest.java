@@ -11,8 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class HeldTicketTest {
 
-    private static final RaftException REFUSAL = new RaftException.Unavailable("no leader");
-
+    private final RaftException refusal = new RaftException.Unavailable("no leader");
     private final ClientSessions sessions = new ClientSessions();
     private final HeldTicket held = new HeldTicket();
 
@@ -53,10 +52,10 @@ class HeldTicketTest {
     void commandThatHasWaitedIsNoReasonForAnotherSessionOnceItIsOver() {
         HeldTicket heir = new HeldTicket();
         held.forAttemptIn(sessions);
-        held.onFailure(REFUSAL);
-        held.onFailure(REFUSAL);
+        held.onFailure(refusal);
+        held.onFailure(refusal);
         held.passTo(heir);
-        heir.onFailure(REFUSAL);
+        heir.onFailure(refusal);
         heir.release();
 
         next();

@@ -75,7 +75,7 @@ record RecoveryReport(
                 List.copyOf(missing),
                 left.lastCommitted().index(),
                 left.isMajorityLeft(),
-                isDone || left.isChosen() || voters.equals(new TreeSet<>(List.of(best))),
+                isDone || left.isChosen() || (left.isMajorityLeft() && voters.equals(new TreeSet<>(List.of(best)))),
                 ClusterIdFields.id(identity),
                 ClusterIdFields.parent(identity),
                 wanted == null
@@ -92,7 +92,7 @@ record RecoveryReport(
     }
 
     /** For people. */
-    List<String> lines() {
+    List<String> lines(List<StorageInspection> withLostEnd) {
         if (isMajorityLeft) {
             return List.of(
                     isOnlyVoter
@@ -106,6 +106,8 @@ record RecoveryReport(
         lines.add("Of the voters " + voters + ", " + (missing.isEmpty() ? "none" : missing) + " are missing.");
         lines.add("The logs that are left: "
                 + String.join(", ", survivors.stream().map(Survivor::text).toList()) + ".");
+        withLostEnd.forEach(found -> lines.add("The log of " + name(found) + " is damaged, and has lost its end."
+                + " What no other log has is gone, even if it was acknowledged."));
         lines.add(best + " has the best one, in " + directory + ".");
         long last = survivors.stream()
                 .filter(left -> left.node().equals(best))

@@ -80,7 +80,7 @@ public final class UnsafeRecoverCommand implements Callable<Integer> {
             if (isJsonWanted) {
                 out.println(Json.line(report));
             } else {
-                report.lines().forEach(out::println);
+                report.lines(left.withLostEnd()).forEach(out::println);
             }
             if (directories.stream()
                     .allMatch(each -> ReplicaDirectories.in(each).isEmpty())) {

@@ -60,6 +60,11 @@ final class UnsafeRecoverHostCommand implements Callable<Integer> {
         }
         out.println("The catalog's voters are " + host.catalog().voters()
                 + ". If a majority of them still has its directory, only start them: nothing is lost.");
+        if (!host.catalog().withLostEnd().isEmpty()) {
+            out.println(
+                    "The catalog's log is damaged, and has lost its end. Groups that were created there are forgotten,"
+                            + " but their directories stay in 'groups': compare those with the lists below.");
+        }
         out.println("These groups go on from this host, and lose the commands that only other hosts had: "
                 + host.recoverable());
         if (!host.untouched().isEmpty()) {

@@ -39,13 +39,14 @@ public final class LostMajority {
     private final List<Survivor> survivors;
     private final Survivor best;
 
-    /** @param hasLostEnd whether its log is shorter than its last sync, so that it counts towards no majority */
+    /** @param hasLostEnd whether damage has cut its log short, so that it counts towards no majority */
     private record Survivor(
             RaftStorage storage,
             StorageInspection found,
             Membership membership,
             @Nullable ClusterIdentity cluster,
             boolean isChosen,
+            boolean ignoresLastSync,
             boolean hasLostEnd) {
 
         InspectedIdentity identity() {
@@ -107,7 +108,7 @@ public final class LostMajority {
         }
     }
 
-    private static Survivor read(RaftStorage storage, DirectoryInspector inspector, boolean hasLostEnd) {
+    private static Survivor read(RaftStorage storage, DirectoryInspector inspector, boolean ignoresLastSync) {
         StorageInspection found = inspector.inspection();
         StorageException damage = inspector.damage();
         if (damage != null) {
@@ -128,7 +129,13 @@ public final class LostMajority {
                             + " directory has entries, restore a backup, or start all members empty to bootstrap a new cluster");
         }
         return new Survivor(
-                storage, found, inspector.membership(), inspector.cluster(), inspector.isChosen(), hasLostEnd);
+                storage,
+                found,
+                inspector.membership(),
+                inspector.cluster(),
+                inspector.isChosen(),
+                ignoresLastSync,
+                ignoresLastSync || inspector.isLossAccepted());
     }
 
     private static StorageException unfit(String why) {
@@ -202,6 +209,14 @@ public final class LostMajority {
     /** All directories, in the order given. */
     public List<StorageInspection> survivors() {
         return survivors.stream().map(Survivor::found).toList();
+    }
+
+    /** The directories whose logs have lost their end by damage, and so may lack acknowledged entries. */
+    public List<StorageInspection> withLostEnd() {
+        return survivors.stream()
+                .filter(Survivor::hasLostEnd)
+                .map(Survivor::found)
+                .toList();
     }
 
     /**
@@ -307,7 +322,7 @@ public final class LostMajority {
             throw new IllegalStateException("A majority is left: start its nodes");
         }
         Disk disk = best.storage().disk();
-        try (DirectoryInspector now = DirectoryInspector.open(disk, best.hasLostEnd())) {
+        try (DirectoryInspector now = DirectoryInspector.open(disk, best.ignoresLastSync())) {
             if (!now.inspection().equals(best.found())) {
                 throw unfit(best.found().directory() + " has changed since it was read: begin again");
             }

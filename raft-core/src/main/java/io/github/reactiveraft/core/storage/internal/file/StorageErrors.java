@@ -17,7 +17,7 @@ public final class StorageErrors {
 
     private static final String ONLY_VOTER_ADVICE = ". Nothing was changed. This member is the only voter, so no other"
             + " can repair its log: check the device, keep a copy of the directory, and restore a backup. If only the end of the log is lost,"
-            + " 'raft log unsafe-recover' can go on without it";
+            + " 'Damaged data' in the manual's troubleshooting page says how to go on without it";
 
     private static final String SNAPSHOT_ADVICE =
             ". The node puts the file aside and stops. Check the device and start the node again:"

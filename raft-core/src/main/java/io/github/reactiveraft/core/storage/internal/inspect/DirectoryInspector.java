@@ -59,6 +59,7 @@ public final class DirectoryInspector implements Closeable {
     private @Nullable FileOwner owner;
     private @Nullable ClusterIdentity cluster;
     private boolean isChosen;
+    private boolean isLossAccepted;
 
     private DirectoryInspector(Disk disk, @Nullable Closeable lock, JournalReader journals, boolean acceptsLostEnd) {
         this.acceptsLostEnd = acceptsLostEnd;
@@ -136,6 +137,11 @@ public final class DirectoryInspector implements Closeable {
     /** The cluster that the directory is bound to; null if there is none, or if the identity file is lost. */
     public @Nullable ClusterIdentity cluster() {
         return cluster;
+    }
+
+    /** Whether an operator has given up what a damaged journal has lost, by deleting the {@link JournalMark}. */
+    public boolean isLossAccepted() {
+        return isLossAccepted;
     }
 
     /** Whether the next start makes the node the only voter, see {@link ForcedRecoveryFile}. */
@@ -243,7 +249,7 @@ public final class DirectoryInspector implements Closeable {
         EntryId stored = readStored(names, term);
         noteJournal(names);
         List<EntryId> claims = new ArrayList<>(List.of(lacking, stored == null ? EntryId.NONE : stored));
-        boolean isLossAccepted = log.endsAtJournalDamage()
+        isLossAccepted = log.endsAtJournalDamage()
                 && !names.contains(JournalMark.NAME)
                 && latestMissing(claims).equals(EntryId.NONE);
         claims.add(log.lastKnown(term));
