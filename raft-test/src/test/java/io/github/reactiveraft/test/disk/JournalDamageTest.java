@@ -263,6 +263,26 @@ class JournalDamageTest {
     }
 
     @Test
+    void onlyVoterIsRecoveredByForceOnceTheLossIsAccepted() throws IOException {
+        JournalHost host = new JournalHost(1, RING_BYTES);
+        JournalHost.Log log = host.logs.get(0);
+        log.makeOnlyVoter();
+        loaded(host, 6).restart(CrashDisk::kill);
+        String name = host.journalName();
+        host.journals.flip(name, positionOf(host.journals, name, 10), 1);
+        AtomicFile.create(log.disk, name, AtomicFile.read(host.journals, name, RING_BYTES), RING_BYTES);
+        JournalMark.delete(log.disk);
+
+        LostMajority left = LostMajority.of(List.of(RaftStorage.on(log.disk)));
+        assertThat(left.withLostEnd()).hasSize(1);
+        left.unsafeRecover();
+
+        assertThat(log.newStorage().open(log.identity).lastIndex())
+                .as("9 entries and the new members")
+                .isEqualTo(10);
+    }
+
+    @Test
     void badSectorInOneCopyOfTheVoteCostsNothing() {
         JournalHost host = crashed(6);
         host.logs.get(0).disk.breakSector(HardStateFile.NAME, 0);

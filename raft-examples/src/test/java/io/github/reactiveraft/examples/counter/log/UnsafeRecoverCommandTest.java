@@ -1,8 +1,10 @@
 package io.github.reactiveraft.examples.counter.log;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.EntryBatch;
 import io.github.reactiveraft.api.model.HardState;
 import io.github.reactiveraft.api.model.Membership;
@@ -17,6 +19,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.TreeSet;
@@ -104,6 +107,38 @@ class UnsafeRecoverCommandTest {
                         "Nothing was changed. To go on from n2 alone, add --accept-data-loss.");
         assertThat(err.toString()).isEmpty();
         assertThat(decision()).doesNotExist();
+    }
+
+    @Test
+    void onlyVoterThatHasLostTheEndOfItsLogIsToldSoAndHowToGoOn() throws IOException {
+        Membership alone = new Membership(new TreeSet<>(List.of(NodeId.of("n9"))));
+        LogStorage storage = RaftStorage.in(directory.resolve("n9"))
+                .with(new StorageSettings(4096))
+                .log();
+        storage.open(new StorageIdentity("counter", "main", NodeId.of("n9"), alone, 9, 1024));
+        for (String command : List.of("kept", "lost")) {
+            Proposal entry = Proposal.command(Bytes.of(command.getBytes(ISO_8859_1)));
+            EntryBatch entries = EntryBatch.encode(command.equals("kept") ? 1 : 2, 3, 0, List.of(entry));
+            storage.write(List.of(new LogWrite(HardState.INITIAL.inTerm(3, null), 0, entries)));
+        }
+        storage.close();
+        Path segment = directory.resolve("n9").resolve("segment-0000000001-0000000000000000001.log");
+        byte[] bytes = Files.readAllBytes(segment);
+        Arrays.fill(bytes, new String(bytes, ISO_8859_1).indexOf("lost"), bytes.length, (byte) 0);
+        Files.write(segment, bytes);
+
+        assertThat(run("counter log unsafe-recover data/n9")).isZero();
+        assertThat(out.toString())
+                .contains(
+                        "n9 up to entry 1 ",
+                        "The log of n9 is damaged, and has lost its end.",
+                        "add --accept-data-loss")
+                .doesNotContain("Start n9");
+        assertThat(run("counter log verify data/n9")).isNotZero();
+
+        assertThat(run("counter log unsafe-recover data/n9 --accept-data-loss")).isZero();
+        assertThat(out.toString()).contains("Start n9 now");
+        assertThat(run("counter log verify data/n9")).isZero();
     }
 
     /** And the last one shows that it was done. */

@@ -76,7 +76,11 @@ public final class DirectoryInspector implements Closeable {
         return open(writable, false);
     }
 
-    /** @param acceptsLostEnd whether to ignore the {@link LastSync}, as the start after a forced recovery does */
+    /**
+     * The same, perhaps as the start after a forced recovery would read it.
+     *
+     * @param acceptsLostEnd whether to ignore the {@link LastSync}
+     */
     public static DirectoryInspector open(Disk writable, boolean acceptsLostEnd) throws IOException {
         Disk disk = new ReadOnlyDisk(writable);
         DirectoryInspector inspector =
