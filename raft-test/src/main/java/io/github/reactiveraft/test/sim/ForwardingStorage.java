@@ -9,11 +9,12 @@ import io.github.reactiveraft.api.spi.LogWrite;
 import io.github.reactiveraft.api.spi.SnapshotStorage;
 import io.github.reactiveraft.api.spi.StorageIdentity;
 import io.github.reactiveraft.core.internal.files.ErasableLog;
+import io.github.reactiveraft.core.runtime.internal.log.RecordsOnLoop;
 import java.util.List;
 import java.util.Optional;
 
 /** Does what another storage does; subclasses do some of it otherwise. */
-abstract class ForwardingStorage implements LogStorage, ErasableLog {
+abstract class ForwardingStorage implements LogStorage, ErasableLog, RecordsOnLoop {
 
     private final LogStorage storage;
 

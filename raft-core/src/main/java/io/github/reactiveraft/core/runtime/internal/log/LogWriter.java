@@ -113,8 +113,10 @@ public final class LogWriter {
      * It emits nothing, and has no timer while the log is idle.
      */
     public Flux<Void> syncRecords() {
-        return records.rounds(
-                () -> isRecordDue ? Mono.delay(RECORD_DELAY, loop).then(io.run(this::recordLastSync)) : Mono.empty());
+        Mono<Void> record = storage instanceof RecordsOnLoop
+                ? Mono.fromRunnable(this::recordLastSync)
+                : io.run(this::recordLastSync);
+        return records.rounds(() -> isRecordDue ? Mono.delay(RECORD_DELAY, loop).then(record) : Mono.empty());
     }
 
     private void recordLastSync() {
