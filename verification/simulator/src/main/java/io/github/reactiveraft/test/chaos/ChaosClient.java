@@ -4,6 +4,7 @@ import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.ReadMode;
 import io.github.reactiveraft.api.ReadToken;
+import io.github.reactiveraft.test.chaos.verdict.Finding;
 import io.github.reactiveraft.test.sim.Fault;
 import io.github.reactiveraft.test.sim.SimCluster;
 import java.time.Duration;
@@ -197,7 +198,8 @@ final class ChaosClient {
     /** Subscribes twice to what is one command. */
     private static Mono<RegisterAnswer> twice(Mono<RegisterAnswer> submitted) {
         return Mono.zip(submitted, submitted, (one, other) -> {
-            Finding.unless(one.equals(other), () -> "One command was answered with " + one + " and with " + other);
+            Finding.requireSafety(
+                    one.equals(other), () -> "One command was answered with " + one + " and with " + other);
             return one;
         });
     }

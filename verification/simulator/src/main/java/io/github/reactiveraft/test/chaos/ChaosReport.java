@@ -1,10 +1,10 @@
 package io.github.reactiveraft.test.chaos;
 
 import io.github.reactiveraft.test.chaos.mistakes.Mistake;
+import io.github.reactiveraft.test.chaos.verdict.Verdicts;
 import io.github.reactiveraft.test.sim.Fault;
 import io.github.reactiveraft.test.sim.FaultCounts;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -21,8 +21,7 @@ import java.util.SortedSet;
  * @param operationCount the client operations that were judged
  * @param takenOverCount how often a member gave up its log for a snapshot of another
  * @param traceHash stands for everything that happened
- * @param violation what must not have happened, with the line that repeats it; empty if nothing
- * @param doubt why the checker came to no verdict; empty if it did
+ * @param verdicts how it was judged
  */
 public record ChaosReport(
         long seed,
@@ -34,37 +33,20 @@ public record ChaosReport(
         int operationCount,
         long takenOverCount,
         long traceHash,
-        Optional<String> violation,
-        Optional<String> doubt) {
+        Verdicts verdicts) {
 
-    /** The report of a run in which no operator makes mistakes. */
-    public ChaosReport(
-            long seed,
-            String reproduction,
-            Duration elapsed,
-            SortedSet<Fault> enabled,
-            FaultCounts faults,
-            int operationCount,
-            long takenOverCount,
-            long traceHash,
-            Optional<String> violation,
-            Optional<String> doubt) {
-        this(
-                seed,
-                reproduction,
-                elapsed,
-                enabled,
-                faults,
-                Collections.emptySortedMap(),
-                operationCount,
-                takenOverCount,
-                traceHash,
-                violation,
-                doubt);
+    /** The finding of the gravest kind, with the line that repeats it; empty if there is none. */
+    public Optional<String> violation() {
+        return verdicts.violation();
+    }
+
+    /** Why there is no complete verdict on safety; empty if there is one. */
+    public Optional<String> doubt() {
+        return verdicts.doubt();
     }
 
     /** Whether nothing was violated and nothing is unknown. */
     public boolean isSound() {
-        return violation.isEmpty() && doubt.isEmpty();
+        return verdicts.isSound();
     }
 }

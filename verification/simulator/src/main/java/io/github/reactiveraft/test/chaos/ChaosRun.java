@@ -8,7 +8,9 @@ import io.github.reactiveraft.test.chaos.serving.LastingFaults;
 import io.github.reactiveraft.test.chaos.store.LsmMachine;
 import io.github.reactiveraft.test.chaos.store.MachineKind;
 import io.github.reactiveraft.test.chaos.store.MemoryDirectory;
-import io.github.reactiveraft.test.history.Verdict;
+import io.github.reactiveraft.test.chaos.verdict.Finding;
+import io.github.reactiveraft.test.chaos.verdict.Findings;
+import io.github.reactiveraft.test.chaos.verdict.Verdicts;
 import io.github.reactiveraft.test.sim.ClusterSpec;
 import io.github.reactiveraft.test.sim.Fault;
 import io.github.reactiveraft.test.sim.SimCluster;
@@ -17,7 +19,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
@@ -118,30 +119,19 @@ public final class ChaosRun {
 
     private ChaosReport run() {
         try (stores) {
-            return report(plan, reproduction, cluster, this::judge, clientChecks::operationCount);
+            return report(plan, reproduction, cluster, machines, this::act, clientChecks::operationCount);
         }
     }
 
-    private Optional<String> judge() {
-        Verdict verdict = act();
-        Finding.unless(!(verdict instanceof Verdict.Violated), () -> "Not linearizable: " + verdict);
-        return verdict.isLinearizable() ? Optional.empty() : Optional.of(verdict.toString());
-    }
-
-    /** @param run throws what is violated, and returns why it has come to no verdict */
+    /** Runs and judges a run, which throws its findings or hands them to those of the machines. */
     static ChaosReport report(
             ChaosPlan plan,
             String reproduction,
             SimCluster<?, ?, ?> cluster,
-            Supplier<Optional<String>> run,
+            Machines machines,
+            Runnable run,
             IntSupplier operationCount) {
-        Optional<String> violation = Optional.empty();
-        Optional<String> doubt = Optional.empty();
-        try {
-            doubt = run.get();
-        } catch (RuntimeException | AssertionError failure) {
-            violation = Optional.of(told(cluster, failure));
-        }
+        Verdicts verdicts = machines.findings().judge(reproduction, run);
         countCuts(cluster);
         return new ChaosReport(
                 plan.seed(),
@@ -153,22 +143,10 @@ public final class ChaosRun {
                 operationCount.getAsInt(),
                 cluster.checks().takenOverCount(),
                 cluster.simulation().traceHash(),
-                violation,
-                doubt);
+                verdicts);
     }
 
-    /** A failure of the run as its simulation tells it: with seed, instant and what happened last. */
-    private static String told(SimCluster<?, ?, ?> cluster, Throwable failure) {
-        cluster.simulation().fail(failure);
-        try {
-            cluster.advance(Duration.ZERO);
-        } catch (AssertionError told) {
-            return String.valueOf(told.getMessage());
-        }
-        return failure.toString();
-    }
-
-    private Verdict act() {
+    private void act() {
         RollingUpgrade upgrade = new RollingUpgrade(cluster, machines);
         if (plan.mixesReleases()) {
             upgrade.start(plan.duration());
@@ -186,7 +164,18 @@ public final class ChaosRun {
             whileWatched(serving.client(), () -> serving.keepFaults(nemesis));
         }
         adversary.end();
-        Finding.unless(
+        Findings findings = machines.findings();
+        if (findings.check(() -> converge(upgrade)) && adversary instanceof Nemesis) {
+            List<LastingFaults> faults = new ArrayList<>();
+            whileWatched(serving.client(), () -> faults.add(serving.addFaults()));
+            faults.forEach(LastingFaults::end);
+            findings.check(serving::checkProblems);
+        }
+        findings.requireLinearizable("the clients' history", clientChecks.judge());
+    }
+
+    private void converge(RollingUpgrade upgrade) {
+        Finding.requireProgress(
                 cluster.runUntil(() -> runningClientCount == 0, LAST_ANSWERS),
                 () -> "A client got no answer and did not give up, " + LAST_ANSWERS + " after all faults");
         Convergence convergence = new Convergence(cluster, machines, client(plan.clientCount() + 1)::mustSucceed);
@@ -198,20 +187,13 @@ public final class ChaosRun {
             upgrade.check();
         }
         endWatches();
-        if (adversary instanceof Nemesis) {
-            List<LastingFaults> faults = new ArrayList<>();
-            whileWatched(serving.client(), () -> faults.add(serving.addFaults()));
-            faults.forEach(LastingFaults::end);
-            serving.checkProblems();
-        }
-        return clientChecks.judge();
     }
 
     private void whileWatched(RaftClient<?, ?, ?> client, Runnable phase) {
         RemoteWatcher watcher = new RemoteWatcher(
                 cluster.simulation(), client, cluster.checks().committed().lastIndex());
         phase.run();
-        watcher.requireCaughtUp(cluster.checks());
+        machines.findings().check(() -> watcher.requireCaughtUp(cluster.checks()));
     }
 
     private StateMachine<RegisterWrite, Integer, RegisterAnswer> machine() {
@@ -255,7 +237,7 @@ public final class ChaosRun {
     /** Nobody waits for ever for what happened. */
     private void endWatches() {
         watchers.forEach(Watcher::settle);
-        Finding.unless(
+        Finding.requireProgress(
                 cluster.runUntil(() -> watchers.stream().allMatch(Watcher::isCaughtUp), LAST_CHANGES),
                 () -> "There are watchers who do not get to see everything: " + watchers);
         watching.dispose();

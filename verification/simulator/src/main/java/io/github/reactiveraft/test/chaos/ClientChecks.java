@@ -1,5 +1,6 @@
 package io.github.reactiveraft.test.chaos;
 
+import io.github.reactiveraft.test.chaos.verdict.Finding;
 import io.github.reactiveraft.test.history.History;
 import io.github.reactiveraft.test.history.LinearizabilityChecker;
 import io.github.reactiveraft.test.history.Operation;
@@ -127,7 +128,7 @@ final class ClientChecks {
                 write.isConditional() ? new RegisterOutput.Swapped<>(answer.isDone()) : new RegisterOutput.Written<>(),
                 now());
         operationCount++;
-        Finding.unless(answer.value() == write.value(), () -> write + " was answered with " + answer);
+        Finding.requireSafety(answer.value() == write.value(), () -> write + " was answered with " + answer);
         Integer place = placeOfSeen(write.value(), () -> write + " was acknowledged and is in no log");
         if (answer.isDone() && place != null) {
             remember(write.client(), write.key(), place);
@@ -156,7 +157,7 @@ final class ClientChecks {
 
     private @Nullable Integer placeOfRead(int client, int key, long value) {
         Entry source = writes.get(value);
-        Finding.unless(
+        Finding.requireSafety(
                 value == RegisterWrite.INITIAL || (source != null && source.write.key() == key),
                 () -> "c" + client + " read " + value + " of k" + key + ", which nobody wrote there");
         return value == RegisterWrite.INITIAL
@@ -168,7 +169,7 @@ final class ClientChecks {
     private @Nullable Integer placeOfSeen(long value, Supplier<String> finding) {
         Integer place = place(value);
         if (place == null) {
-            Finding.unless(observer.hasUncheckedNode(), finding);
+            Finding.requireSafety(observer.hasUncheckedNode(), finding);
             seenEarly.put(value, finding.get());
         }
         return place;
@@ -183,7 +184,7 @@ final class ClientChecks {
         }
         Integer before =
                 knownLocally.computeIfAbsent(client, none -> new TreeMap<>()).put(key, place);
-        Finding.unless(
+        Finding.requireSafety(
                 before == null || before <= place,
                 () -> "c" + client + " read command " + before + " of k" + key + " of one member and then, elsewhere,"
                         + " command " + place);
@@ -196,7 +197,7 @@ final class ClientChecks {
     /** Reads never go back, and see what their client wrote. */
     private void remember(int client, int key, int place) {
         Integer before = known.computeIfAbsent(client, none -> new TreeMap<>()).put(key, place);
-        Finding.unless(
+        Finding.requireSafety(
                 before == null || before <= place,
                 () -> "c" + client + " knew of command " + before + " of k" + key + " and now sees command " + place);
     }
@@ -215,7 +216,7 @@ final class ClientChecks {
         for (int at = places.size(); at < log.size(); at++) {
             RegisterWrite write = log.get(at);
             Integer twice = places.put(write.value(), at + 1);
-            Finding.unless(twice == null, () -> write + " is twice in the log");
+            Finding.requireSafety(twice == null, () -> write + " is twice in the log");
         }
         return places.get(value);
     }
@@ -224,13 +225,13 @@ final class ClientChecks {
     Verdict judge() {
         place(RegisterWrite.INITIAL);
         replay();
-        seenEarly.forEach((value, finding) -> Finding.unless(places.containsKey(value), () -> finding));
+        seenEarly.forEach((value, finding) -> Finding.requireSafety(places.containsKey(value), () -> finding));
         for (Entry entry : writes.values()) {
             boolean isLogged = places.containsKey(entry.write.value());
-            Finding.unless(
+            Finding.requireSafety(
                     isLogged || !entry.isAcknowledged,
                     () -> entry.write + " was acknowledged and is not in the final log");
-            Finding.unless(!isLogged || !entry.isRefused, () -> entry.write + " was refused and is in the log");
+            Finding.requireSafety(!isLogged || !entry.isRefused, () -> entry.write + " was refused and is in the log");
             if (isLogged && !entry.isAcknowledged) {
                 history.happened(entry.handle);
                 operationCount++;
@@ -248,14 +249,14 @@ final class ClientChecks {
         long latestCall = Long.MIN_VALUE;
         for (RegisterWrite write : observer.applied()) {
             Entry entry = writes.get(write.value());
-            Finding.unless(entry != null && entry.write.equals(write), () -> "Nobody sent " + write);
+            Finding.requireSafety(entry != null && entry.write.equals(write), () -> "Nobody sent " + write);
             RegisterAnswer answer = machine.apply(write);
             if (entry != null) {
-                Finding.unless(
+                Finding.requireSafety(
                         !entry.isAcknowledged || entry.isDone == answer.isDone(),
                         () -> write + " was answered otherwise than the log has it: " + answer);
                 long called = latestCall;
-                Finding.unless(
+                Finding.requireSafety(
                         entry.returnedAt >= called,
                         () -> write + " stands behind a write that was sent after its answer");
                 latestCall = Math.max(latestCall, entry.calledAt);

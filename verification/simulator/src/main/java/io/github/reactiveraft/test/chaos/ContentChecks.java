@@ -1,5 +1,6 @@
 package io.github.reactiveraft.test.chaos;
 
+import io.github.reactiveraft.test.chaos.verdict.Finding;
 import io.github.reactiveraft.test.disk.CrashDisk;
 import io.github.reactiveraft.test.sim.SimCluster;
 import java.time.Duration;
@@ -37,7 +38,7 @@ final class ContentChecks {
         List<String> former =
                 members.stream().flatMap(node -> files(node, ".snap").stream()).toList();
         for (int count = 0; members.stream().anyMatch(node -> former.containsAll(files(node, ".snap"))); count++) {
-            Finding.unless(count < MAX_OPERATION_COUNT, () -> "A member takes no snapshot after " + former);
+            Finding.requireProgress(count < MAX_OPERATION_COUNT, () -> "A member takes no snapshot after " + former);
             operation.run();
         }
         cluster.advance(SETTLING);
@@ -46,13 +47,13 @@ final class ContentChecks {
 
     private void requireNoDamage(int node) {
         List<String> damaged = files(node, ".damaged");
-        Finding.unless(
+        Finding.requireSafety(
                 damaged.isEmpty(),
                 () -> "Nothing has damaged the disk of " + cluster.id(node) + ", but it has " + damaged);
     }
 
     void requireNoUnusedContent(int node) {
-        Finding.unless(!files(node, ".data").isEmpty(), () -> cluster.id(node) + " has no snapshot of files");
+        Finding.requireProgress(!files(node, ".data").isEmpty(), () -> cluster.id(node) + " has no snapshot of files");
         String snapshots = files(node, ".snap").stream()
                 .map(name -> hexOf(cluster.disk(node).disk(), name))
                 .collect(Collectors.joining());
@@ -61,7 +62,7 @@ final class ContentChecks {
             boolean isUnused = content.matches()
                     ? !snapshots.contains(content.group(1))
                     : name.matches("(content|deleted)-.*\\.(part|tmp)");
-            Finding.unless(!isUnused, () -> cluster.id(node) + " keeps " + name + ", which no snapshot lists");
+            Finding.requireProgress(!isUnused, () -> cluster.id(node) + " keeps " + name + ", which no snapshot lists");
         }
     }
 

@@ -7,6 +7,7 @@ import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.api.StorageHealth;
 import io.github.reactiveraft.api.spi.StorageException.Reason;
 import io.github.reactiveraft.core.protocol.Effect;
+import io.github.reactiveraft.test.chaos.verdict.Finding;
 import io.github.reactiveraft.test.sim.SimCluster;
 import java.time.Duration;
 import java.util.List;
@@ -45,6 +46,14 @@ final class Convergence {
     }
 
     void check() {
+        try {
+            converge();
+        } finally {
+            machines.disks().requireSound();
+        }
+    }
+
+    private void converge() {
         await(LEADER_LIMIT, "a leader, a majority being up", () -> areUp(machines.awake()) && leaderCount() == 1);
         operate();
         machines.trusted().forEach(this::mistake);
@@ -74,7 +83,7 @@ final class Convergence {
         cluster.advance(LATE_HANDOVER);
         long term = hasHandedOver.get() ? Math.min(highestTerm(), before + 1) : before;
         cluster.advance(QUIET.minus(LATE_HANDOVER));
-        Finding.unless(
+        Finding.requireProgress(
                 highestTerm() == term && leaderCount() == 1,
                 () -> "A healed cluster holds elections: from term " + term + " it went to " + highestTerm()
                         + states());
@@ -126,7 +135,7 @@ final class Convergence {
         Members wanted = operators.any(nodes);
         boolean[] isOver = new boolean[1];
         operators.untilDone(now -> wanted).subscribe(none -> {}, cluster.simulation()::fail, () -> isOver[0] = true);
-        Finding.unless(
+        Finding.requireProgress(
                 cluster.runUntil(() -> isOver[0], CHANGE_LIMIT),
                 () -> "The members do not become " + wanted + " in " + CHANGE_LIMIT + ": " + operators.refusal()
                         + states());
@@ -140,7 +149,7 @@ final class Convergence {
         if (isSettled && isFounded) {
             Optional<Reason> refusal = ForeignNode.refusal(cluster, node);
             boolean isRefused = cluster.isUp(node) ? refusal.equals(Optional.of(Reason.IN_USE)) : refusal.isPresent();
-            Finding.unless(
+            Finding.requireSafety(
                     isRefused, () -> "A stranger got into the directory of " + cluster.id(node) + ": " + refusal);
         }
     }
@@ -155,7 +164,7 @@ final class Convergence {
     }
 
     private void await(Duration limit, String what, BooleanSupplier condition) {
-        Finding.unless(
+        Finding.requireProgress(
                 cluster.runUntil(condition, limit),
                 () -> "The healed cluster has not got to " + what + " in " + limit + states());
     }

@@ -9,6 +9,7 @@ import io.github.reactiveraft.api.SessionPolicy;
 import io.github.reactiveraft.api.SnapshotPolicy;
 import io.github.reactiveraft.api.model.SnapshotAdoption;
 import io.github.reactiveraft.core.protocol.Effect;
+import io.github.reactiveraft.test.chaos.verdict.Finding;
 import io.github.reactiveraft.test.sim.NetworkModel;
 import io.github.reactiveraft.test.sim.Partitions;
 import io.github.reactiveraft.test.sim.SimCluster;
@@ -60,7 +61,7 @@ record CrashScript(String name, ChaosPlan plan, List<Act> acts) {
                         List.of(
                                 new Act(1_300, (cluster, partitions, machines) -> partitions.isolate(leader(cluster))),
                                 new Act(2_700, (cluster, partitions, machines) -> {
-                                    requireResigned(cluster);
+                                    machines.findings().check(() -> requireResigned(cluster));
                                     partitions.heal();
                                 }))),
                 new CrashScript("a follower that cannot hear its leader", plan(11, 3, 3_400, 1, 8_000), deafness()),
@@ -118,9 +119,10 @@ record CrashScript(String name, ChaosPlan plan, List<Act> acts) {
                 }),
                 new Act(3_200, (cluster, partitions, machines) -> {
                     boolean isUndisturbed = !leaders.isEmpty() && lives.equals(lives(cluster));
-                    Finding.unless(
-                            !isUndisturbed || leaders.contains(leader(cluster)),
-                            () -> "A member that cannot hear the leader has deposed it");
+                    if (isUndisturbed && !leaders.contains(leader(cluster))) {
+                        machines.findings()
+                                .add(Finding.progress("A member that cannot hear the leader has deposed it"));
+                    }
                     partitions.heal();
                 }));
     }
@@ -229,7 +231,7 @@ record CrashScript(String name, ChaosPlan plan, List<Act> acts) {
     private static void requireResigned(SimCluster<?, ?, ?> cluster) {
         long count =
                 IntStream.range(0, cluster.size()).filter(cluster::isLeader).count();
-        Finding.unless(count <= 1, () -> "A leader that hears nobody goes on leading beside its successor");
+        Finding.requireProgress(count <= 1, () -> "A leader that hears nobody goes on leading beside its successor");
     }
 
     private static int leaderNumber(SimCluster<?, ?, ?> cluster) {

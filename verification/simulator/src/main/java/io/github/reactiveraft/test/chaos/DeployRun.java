@@ -6,11 +6,14 @@ import io.github.reactiveraft.api.RaftLimits;
 import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.tables.ServiceMessage;
+import io.github.reactiveraft.test.chaos.verdict.Finding;
+import io.github.reactiveraft.test.chaos.verdict.Findings;
 import io.github.reactiveraft.test.replicas.ForwardingMachine;
 import io.github.reactiveraft.test.sim.SimCluster;
 import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.util.Optional;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
@@ -73,10 +76,10 @@ final class DeployRun {
     }
 
     ChaosReport run() {
-        return ChaosRun.report(plan, reproduction, cluster, this::act, clients::operationCount);
+        return ChaosRun.report(plan, reproduction, cluster, machines, this::act, clients::operationCount);
     }
 
-    private Optional<String> act() {
+    private void act() {
         Nemesis nemesis = new Nemesis(plan, cluster, machines);
         if (beginsAtLevelOne) {
             cluster.maxFeatureLevel(1);
@@ -95,16 +98,30 @@ final class DeployRun {
         var serving = new ServingPhases<>(cluster, machines, clients::probe);
         serving.keepFaults(nemesis);
         nemesis.end();
+        Findings findings = machines.findings();
+        if (findings.check(() -> converge(load))) {
+            serving.addFaults();
+        }
+        if (!findings.check(() -> judgeJournal(serving))) {
+            findings.doubt("The journal could not be read, so the clients' answers were not compared with it");
+        }
+    }
+
+    private void judgeJournal(ServingPhases<?, ?, ?> serving) {
+        Mono<Void> judged = Mono.defer(() -> Mono.justOrEmpty(serving.leader()))
+                .switchIfEmpty(Mono.error(() -> new RaftException.Unavailable("There is no leader")))
+                .flatMap(clients::judge);
+        await("Reading the journal", judged, ChaosRun.LAST_ANSWERS);
+    }
+
+    private void converge(Mono<Void> load) {
         await("The clients", load, ChaosRun.LAST_ANSWERS);
         new Convergence(cluster, machines, members -> clients.mustSucceed(members, mayHandlersChange)).check();
         int member = machines.members().get(0);
         await("The status", readStatus(cluster.node(member).orElseThrow()), ChaosRun.LAST_ANSWERS);
         // A member that is lost for good holds the switch up.
         boolean isHeldUp = beginsAtLevelOne && machines.trusted().size() < cluster.size();
-        Finding.unless(mayHandlersChange || isHeldUp, () -> "The status never says that handlers may change");
-        serving.addFaults();
-        await("Reading the journal", clients.judge(serving.leader()), ChaosRun.LAST_ANSWERS);
-        return Optional.empty();
+        Finding.requireProgress(mayHandlersChange || isHeldUp, () -> "The status never says that handlers may change");
     }
 
     private void allowLoggedWrites() {
@@ -167,8 +184,13 @@ final class DeployRun {
     }
 
     private void await(String what, Mono<Void> work, Duration limit) {
-        Disposable running = work.subscribe(none -> {}, cluster.simulation()::fail);
-        Finding.unless(cluster.runUntil(running::isDisposed, limit), () -> what + " did not finish in " + limit);
+        List<RaftException> refusals = new ArrayList<>();
+        Disposable running = work.onErrorResume(
+                        RaftException.class, failure -> Mono.fromRunnable(() -> refusals.add(failure)))
+                .subscribe(none -> {}, cluster.simulation()::fail);
+        Finding.requireProgress(
+                cluster.runUntil(running::isDisposed, limit), () -> what + " did not finish in " + limit);
+        Finding.requireProgress(refusals.isEmpty(), () -> what + " has failed with " + refusals);
         cluster.advance(Duration.ZERO);
     }
 

@@ -8,7 +8,7 @@ import io.github.reactiveraft.api.StorageHealth;
 import io.github.reactiveraft.api.host.GroupId;
 import io.github.reactiveraft.core.protocol.Quorum;
 import io.github.reactiveraft.test.chaos.serving.ServingGroup;
-import io.github.reactiveraft.test.history.Verdict;
+import io.github.reactiveraft.test.chaos.verdict.Findings;
 import io.github.reactiveraft.test.sim.SimProcess;
 import io.github.reactiveraft.test.sim.check.SafetyChecks;
 import java.time.Duration;
@@ -123,10 +123,12 @@ final class GroupWorkload implements ClientChecks.Witness {
         });
     }
 
-    /** Checks the whole history, and returns the number of its operations. */
-    int judge() {
-        Verdict verdict = checks.judge();
-        Finding.unless(verdict.isLinearizable(), () -> "Group " + id + ": " + verdict);
+    /** Checks the whole history. */
+    void judge(Findings findings) {
+        findings.requireLinearizable("group " + id, checks.judge());
+    }
+
+    int operationCount() {
         return checks.operationCount();
     }
 

@@ -21,6 +21,9 @@ import io.github.reactiveraft.test.chaos.serving.LastingFaults;
 import io.github.reactiveraft.test.chaos.serving.ProblemCheck;
 import io.github.reactiveraft.test.chaos.serving.ServingCheck;
 import io.github.reactiveraft.test.chaos.serving.ServingGroup;
+import io.github.reactiveraft.test.chaos.verdict.Finding;
+import io.github.reactiveraft.test.chaos.verdict.Findings;
+import io.github.reactiveraft.test.chaos.verdict.Verdicts;
 import io.github.reactiveraft.test.sim.SimHost;
 import io.github.reactiveraft.test.sim.SimHosts;
 import io.github.reactiveraft.test.sim.SimProcess;
@@ -28,6 +31,7 @@ import io.github.reactiveraft.test.sim.Simulation;
 import io.github.reactiveraft.test.sim.check.SafetyChecks;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -35,6 +39,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -51,36 +57,63 @@ final class HostChaosRun {
     final HostMachines machines;
 
     private final ChaosPlan plan;
+    private final String reproduction;
+    private final Findings findings;
     private final SimHosts cluster;
     private final Simulation simulation;
     private final HostOperator operator;
 
     /** Two seeds in ten have 50 groups, and the others 3 to 15. */
-    HostChaosRun(long seed) {
+    HostChaosRun(long seed, String reproduction) {
+        this.reproduction = reproduction;
         plan = ChaosPlan.of(seed, FAULTS);
-        machines = new HostMachines(plan);
+        machines = new HostMachines(plan, reproduction);
         cluster = machines.cluster;
         simulation = cluster.simulation();
+        findings = new Findings(simulation);
         operator = new HostOperator(machines, seed % 5 == 0 ? 50 : machines.random.nextInt(3, 16));
     }
 
-    /** Returns the number of clients' operations that were checked, or throws what was found. */
-    int run() {
-        try {
-            disturb();
+    /** Hands over everything that happens, one event a line. */
+    HostChaosRun listen(Consumer<String> events) {
+        simulation.listen(events);
+        return this;
+    }
+
+    ChaosReport run() {
+        Verdicts verdicts = findings.judge(reproduction, this::act);
+        return new ChaosReport(
+                plan.seed(),
+                reproduction,
+                simulation.elapsed(),
+                Collections.emptySortedSet(),
+                cluster.faults().counts(),
+                Collections.emptySortedMap(),
+                operator.workloads.stream()
+                        .mapToInt(GroupWorkload::operationCount)
+                        .sum(),
+                cluster.groups().stream()
+                        .mapToLong(id -> cluster.group(id).checks().takenOverCount())
+                        .sum(),
+                simulation.traceHash(),
+                verdicts);
+    }
+
+    private void act() {
+        disturb();
+        boolean isAtRest = findings.check(() -> {
             converge();
             serveUnderNewFaults();
             converge();
-            requireCompleteReport();
-            checkProblems();
+            findings.check(this::requireCompleteReport);
+            findings.check(this::checkProblems);
             converge();
-            cluster.compareReplicas();
-            failOver();
-            return operator.workloads.stream().mapToInt(GroupWorkload::judge).sum();
-        } catch (RuntimeException | AssertionError failure) {
-            simulation.fail(failure);
-            throw simulation.failure().orElseThrow();
+        });
+        cluster.compareReplicas();
+        if (isAtRest) {
+            findings.check(this::failOver);
         }
+        operator.workloads.forEach(group -> group.judge(findings));
     }
 
     private void disturb() {
@@ -108,7 +141,7 @@ final class HostChaosRun {
             checks.add(new ServingCheck<>(simulation, cluster.network(), group.serving(), healthy::contains)
                     .onlyWhile(() -> group.hasMajorityOn(healthy)));
         }
-        ServingCheck.run(simulation, checks);
+        ServingCheck.run(simulation, findings, checks);
     }
 
     private void converge() {
@@ -156,9 +189,13 @@ final class HostChaosRun {
                 watchers.add(() -> watcher.requireCaughtUp(log));
             }
         }
-        ServingCheck.run(simulation, checks);
-        watchers.forEach(Runnable::run);
-        await("Hosts with a replica that serves are not ready", FAIL_OVER, () -> unreadyHosts(minority));
+        ServingCheck.run(simulation, findings, checks);
+        watchers.forEach(findings::check);
+        findings.check(() -> await(
+                Finding::wording,
+                "Hosts with a replica that serves are not ready",
+                FAIL_OVER,
+                () -> unreadyHosts(minority)));
         faults.end();
     }
 
@@ -281,6 +318,11 @@ final class HostChaosRun {
     }
 
     private void await(String complaint, Duration limit, Supplier<Stream<?>> obstacles) {
+        await(Finding::progress, complaint, limit, obstacles);
+    }
+
+    private void await(
+            Function<String, Finding> kind, String complaint, Duration limit, Supplier<Stream<?>> obstacles) {
         Duration end = simulation.elapsed().plus(limit);
         while (true) {
             simulation.advance(POLL);
@@ -288,7 +330,9 @@ final class HostChaosRun {
             if (left.isEmpty()) {
                 return;
             }
-            Finding.unless(simulation.elapsed().compareTo(end) < 0, () -> complaint + " within " + limit + ": " + left);
+            if (simulation.elapsed().compareTo(end) >= 0) {
+                throw kind.apply(complaint + " within " + limit + ": " + left);
+            }
         }
     }
 
@@ -335,7 +379,7 @@ final class HostChaosRun {
         LongSupplier stepCount = () -> cluster.groups().stream()
                 .mapToLong(id -> cluster.group(id).stepCount())
                 .sum();
-        await("The report is not that of a cluster at rest", RECOVERY, () -> {
+        await(Finding::wording, "The report is not that of a cluster at rest", RECOVERY, () -> {
             long before = stepCount.getAsLong();
             List<MemberReport.Replica> told = new ArrayList<>();
             MemberReport.from(catalog, null)

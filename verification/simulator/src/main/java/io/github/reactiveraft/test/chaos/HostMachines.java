@@ -72,7 +72,7 @@ final class HostMachines implements SimHosts.Listener {
 
     private record AllowedFailure(SimDisk disk, StorageException.Reason reason) {}
 
-    HostMachines(ChaosPlan plan) {
+    HostMachines(ChaosPlan plan, String reproduction) {
         random = Simulation.ofSeed(plan.seed()).random("hosts");
         initialCount = random.nextInt(3, HOST_COUNT + 1);
         cluster = new SimHosts(
@@ -80,7 +80,7 @@ final class HostMachines implements SimHosts.Listener {
                 spec -> spec.nodes(initialCount)
                         .newcomers(HOST_COUNT - initialCount)
                         .seed(plan.seed())
-                        .reproduction("HostChaosTest with -Dhosts.seeds=" + plan.seed())
+                        .reproduction(reproduction)
                         .network(plan.network())
                         .disks(StorageSettings.defaults().withSegmentBytes(plan.segmentBytes()))
                         .snapshots(new SnapshotPolicy(random.nextInt(5, 40), 16 << 10, random.nextInt(5)))

@@ -6,6 +6,7 @@ import io.github.reactiveraft.api.host.GroupId;
 import io.github.reactiveraft.api.host.GroupSpec;
 import io.github.reactiveraft.api.host.HostAdmin;
 import io.github.reactiveraft.api.host.Placement;
+import io.github.reactiveraft.test.chaos.verdict.Finding;
 import io.github.reactiveraft.test.sim.SimHost;
 import io.github.reactiveraft.test.sim.SimHosts;
 import java.time.Duration;
@@ -228,7 +229,8 @@ final class HostOperator {
                     existing.add(spec);
                     for (String name : spec.groupNames()) {
                         GroupId id = machines.latest(name);
-                        Finding.unless(machines.created.add(id), () -> spec + " was created, but is still " + id);
+                        Finding.requireSafety(
+                                machines.created.add(id), () -> spec + " was created, but is still " + id);
                         GroupWorkload workload = new GroupWorkload(machines, id);
                         workloads.add(workload);
                         workload.start(random.nextInt(groupCount) < BUSY_GROUP_COUNT ? 300 : 10_000);
@@ -258,7 +260,7 @@ final class HostOperator {
         Set<NodeId> voters = cluster.group(group.id).checks().membership().voters();
         return attempt(group.write(0)
                 .take(PAUSE, machines.world)
-                .doOnNext(answer -> Finding.unless(
+                .doOnNext(answer -> Finding.requireSafety(
                         !Collections.disjoint(voters, drained),
                         () -> group.id + " takes commands after its deletion")));
     }

@@ -5,9 +5,9 @@ import io.github.reactiveraft.api.HeapBudget;
 import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.tables.ServiceMessage;
 import io.github.reactiveraft.test.chaos.Orders.Release;
+import io.github.reactiveraft.test.chaos.verdict.Finding;
 import io.github.reactiveraft.test.sim.SimCluster;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -58,10 +58,10 @@ final class LimitsRun {
     }
 
     ChaosReport run() {
-        return ChaosRun.report(plan, reproduction, cluster, this::act, clients::operationCount);
+        return ChaosRun.report(plan, reproduction, cluster, machines, this::act, clients::operationCount);
     }
 
-    private Optional<String> act() {
+    private void act() {
         Nemesis nemesis = new Nemesis(plan, cluster, machines);
         nemesis.start();
         cluster.startAll();
@@ -86,12 +86,22 @@ final class LimitsRun {
         var serving = new ServingPhases<>(cluster, machines, clients::probe);
         serving.keepFaults(nemesis);
         nemesis.end();
+        if (machines.findings().check(this::recover)) {
+            // No event waits any more, so a charge that does not come is lost.
+            Finding.requireSafety(
+                    finishes(clients.judge(true)), () -> "The last charges do not come. " + clients.lastNews());
+            serving.addFaults();
+        } else if (!finishes(clients.judge(false))) {
+            machines.findings().doubt("The accounts could not be read, so the orders were not compared with them");
+        }
+    }
+
+    private void recover() {
         new Convergence(cluster, machines, members -> clients.untilServed()).check();
         // A member that is lost for good holds the rollback up.
-        await("The recovery", clients.recovery(!isMigrated || machines.trusted().size() == cluster.size()));
-        await("The last charges", clients.judge());
-        serving.addFaults();
-        return Optional.empty();
+        Finding.requireProgress(
+                finishes(clients.recovery(!isMigrated || machines.trusted().size() == cluster.size())),
+                () -> "The recovery did not finish in " + RECOVERY + ". " + clients.lastNews());
     }
 
     private Mono<?> operate() {
@@ -146,10 +156,7 @@ final class LimitsRun {
         return Flux.from(work).subscribe(none -> {}, cluster.simulation()::fail);
     }
 
-    private void await(String what, Mono<Void> work) {
-        Finding.unless(
-                cluster.runUntil(start(work)::isDisposed, RECOVERY),
-                () -> what + " did not finish in " + RECOVERY + ". " + clients.lastNews());
-        cluster.advance(Duration.ZERO);
+    private boolean finishes(Mono<Void> work) {
+        return cluster.runUntil(start(work)::isDisposed, RECOVERY);
     }
 }

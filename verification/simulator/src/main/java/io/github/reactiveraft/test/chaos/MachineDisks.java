@@ -2,6 +2,7 @@ package io.github.reactiveraft.test.chaos;
 
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.model.Incarnation;
+import io.github.reactiveraft.test.chaos.verdict.Finding;
 import io.github.reactiveraft.test.disk.CrashDisk;
 import io.github.reactiveraft.test.sim.Fault;
 import io.github.reactiveraft.test.sim.SimCluster;
@@ -211,7 +212,7 @@ final class MachineDisks {
     void requireSound() {
         diskFaults
                 .unfit()
-                .forEach(node -> Finding.unless(
+                .forEach(node -> Finding.requireSafety(
                         machines.isLost(node) || cluster.node(node).isEmpty(),
                         () -> cluster.id(node) + " has started in spite of " + diskFaults.of(node)));
     }

@@ -4,6 +4,7 @@ import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.core.protocol.Quorum;
+import io.github.reactiveraft.test.chaos.verdict.Findings;
 import io.github.reactiveraft.test.sim.Fault;
 import io.github.reactiveraft.test.sim.SimCluster;
 import io.github.reactiveraft.test.sim.SimProcess;
@@ -32,6 +33,7 @@ final class Machines {
     private final RandomGenerator random;
     private final MachineDisks disks;
     private final Scheduler world;
+    private final Findings findings;
     /** Those whose data may be spoiled beyond repair. */
     private final SortedSet<Integer> victims = new TreeSet<>();
     /** Those whose data was. */
@@ -50,6 +52,7 @@ final class Machines {
         this.random = cluster.simulation().random("members");
         this.disks = new MachineDisks(cluster, this, random);
         this.world = cluster.simulation().scheduler();
+        this.findings = new Findings(cluster.simulation());
         int victimCount = (initialMemberCount - 1) / 2;
         while (victims.size() < victimCount) {
             victims.add(random.nextInt(initialMemberCount));
@@ -67,6 +70,11 @@ final class Machines {
     /** For whatever happens to the machines from outside. */
     Scheduler world() {
         return world;
+    }
+
+    /** What the run of these machines has found. */
+    Findings findings() {
+        return findings;
     }
 
     /** Who recognises whom. */

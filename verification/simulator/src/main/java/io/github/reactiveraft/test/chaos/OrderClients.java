@@ -7,6 +7,7 @@ import io.github.reactiveraft.tables.Refusal;
 import io.github.reactiveraft.tables.ServiceClient;
 import io.github.reactiveraft.tables.ServiceMessage;
 import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
+import io.github.reactiveraft.test.chaos.verdict.Finding;
 import io.github.reactiveraft.test.sim.SimCluster;
 import io.github.reactiveraft.test.sim.Simulation;
 import java.time.Duration;
@@ -80,7 +81,7 @@ final class OrderClients {
         Orders.Order order = new Orders.Order(account);
         return (++orderCount % 3 == 0 ? client.submit(order, "key " + orderCount) : client.submit(order))
                 .publishOn(world)
-                .doOnNext(number -> Finding.unless(
+                .doOnNext(number -> Finding.requireSafety(
                         acknowledged
                                 .computeIfAbsent(account, first -> new TreeSet<>())
                                 .add(number),
@@ -158,14 +159,18 @@ final class OrderClients {
                 .repeatWhenEmpty(rounds -> rounds.delayElements(PAUSE, world));
     }
 
-    /** A lost event shows as a charge that never comes. */
-    Mono<Void> judge() {
+    /**
+     * Compares the accounts with the orders. A lost event shows as a charge that never comes.
+     *
+     * @param hasRecovered whether the migration and the consumers are known to have caught up
+     */
+    Mono<Void> judge(boolean hasRecovered) {
         return Flux.range(0, ACCOUNTS + 1)
                 .concatMap(account -> until(Mono.defer(() -> any().read(new Orders.GetCounts(account)))
-                                .filter(counts -> counts.charged() >= counts.ordered()))
-                        .doOnNext(counts -> Finding.unless(
-                                counts.migrated() == counts.ordered()
-                                        && counts.charged() == counts.ordered()
+                                .filter(counts -> !hasRecovered || counts.charged() >= counts.ordered()))
+                        .doOnNext(counts -> Finding.requireSafety(
+                                (!hasRecovered || counts.migrated() == counts.ordered())
+                                        && counts.charged() <= counts.ordered()
                                         && acknowledged
                                                 .getOrDefault(account, new TreeSet<>())
                                                 .tailSet(counts.ordered() + 1)

@@ -8,6 +8,7 @@ import io.github.reactiveraft.tables.ServiceClient;
 import io.github.reactiveraft.tables.ServiceMessage;
 import io.github.reactiveraft.test.chaos.Payments.Pay;
 import io.github.reactiveraft.test.chaos.Payments.Receipt;
+import io.github.reactiveraft.test.chaos.verdict.Finding;
 import io.github.reactiveraft.test.sim.SimCluster;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -92,7 +93,8 @@ final class PaymentClients {
                 .publishOn(world)
                 .take(OUTSIDE_TIMEOUT, world)
                 .doOnNext(page -> {
-                    Finding.unless(known == 0 || !page.isEmpty(), () -> "A read lacks the earlier payment " + known);
+                    Finding.requireSafety(
+                            known == 0 || !page.isEmpty(), () -> "A read lacks the earlier payment " + known);
                     page.forEach(receipt -> highestNumber = Math.max(highestNumber, receipt.number()));
                     shown.addAll(page);
                 })
@@ -137,7 +139,7 @@ final class PaymentClients {
         return through.flatMap(client -> hasKey ? withKey(client, pay) : client.submit(pay))
                 .publishOn(world)
                 .take(Duration.ofMillis(random.nextLong(1_000, 8_000)), world)
-                .doOnNext(receipt -> Finding.unless(
+                .doOnNext(receipt -> Finding.requireSafety(
                         hasKey || receipt.number() > known, () -> receipt + " was begun after payment " + known))
                 .doOnNext(receipt -> onAcknowledged(pay, receipt))
                 .doOnError(failure -> onFailed(pay, failure, hasKey))
@@ -156,8 +158,9 @@ final class PaymentClients {
     private void onAcknowledged(Pay pay, Receipt receipt) {
         highestNumber = Math.max(highestNumber, receipt.number());
         Receipt first = acknowledged.computeIfAbsent(pay.id(), id -> receipt);
-        Finding.unless(receipt.id() == pay.id(), () -> pay + " was answered with " + receipt);
-        Finding.unless(first.equals(receipt), () -> "One key was answered with " + first + " and with " + receipt);
+        Finding.requireSafety(receipt.id() == pay.id(), () -> pay + " was answered with " + receipt);
+        Finding.requireSafety(
+                first.equals(receipt), () -> "One key was answered with " + first + " and with " + receipt);
     }
 
     /** Of the failures under a key, only a refusal is kept, and so tells something about the other attempts. */
@@ -165,7 +168,8 @@ final class PaymentClients {
         boolean hasFailed = failure instanceof HandlerException
                 || (failure instanceof RaftException known && known.isDefinitelyNotDone());
         if (failure instanceof Refusal refusal) {
-            Finding.unless(refusal.reason(Refusal.KeyReused.class).isEmpty(), () -> pay + " is taken for another one");
+            Finding.requireSafety(
+                    refusal.reason(Refusal.KeyReused.class).isEmpty(), () -> pay + " is taken for another one");
             notDone.add(pay.id());
         } else if (hasFailed && !hasKey) {
             notDone.add(pay.id());
@@ -206,23 +210,25 @@ final class PaymentClients {
         Map<Integer, Long> marks = new TreeMap<>();
         long markedCount = 0;
         for (Receipt receipt : journal) {
-            Finding.unless(byId.put(receipt.id(), receipt) == null, () -> "A payment was made twice: " + receipt);
-            Finding.unless(!notDone.contains(receipt.id()), () -> "A payment has failed, but was made: " + receipt);
-            Finding.unless(
+            Finding.requireSafety(
+                    byId.put(receipt.id(), receipt) == null, () -> "A payment was made twice: " + receipt);
+            Finding.requireSafety(
+                    !notDone.contains(receipt.id()), () -> "A payment has failed, but was made: " + receipt);
+            Finding.requireSafety(
                     receipt.number() == byId.size()
                             && receipt.balance() == balances.merge(receipt.account(), receipt.amount(), Long::sum),
                     () -> receipt + " does not follow from the payments before it");
             if (receipt.marks() > 0) {
-                Finding.unless(
+                Finding.requireSafety(
                         receipt.marks() == marks.merge(receipt.account(), 1L, Long::sum)
                                 && receipt.markedCount() == ++markedCount,
                         () -> "An earlier release has lost an added field or row before " + receipt);
             }
         }
-        shown.forEach(receipt -> Finding.unless(
+        shown.forEach(receipt -> Finding.requireSafety(
                 receipt.equals(byId.get(receipt.id())),
                 () -> "A read has shown " + receipt + ", but the journal has " + byId.get(receipt.id())));
-        acknowledged.forEach((id, receipt) -> Finding.unless(
+        acknowledged.forEach((id, receipt) -> Finding.requireSafety(
                 receipt.equals(byId.get(id)),
                 () -> receipt + " was acknowledged, but the journal has " + byId.get(id)));
     }

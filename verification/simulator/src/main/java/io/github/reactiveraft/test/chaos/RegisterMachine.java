@@ -4,6 +4,7 @@ import io.github.reactiveraft.api.ApplyContext;
 import io.github.reactiveraft.api.Chunks;
 import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.StateMachine;
+import io.github.reactiveraft.test.chaos.verdict.Finding;
 import io.github.reactiveraft.test.sim.check.Fingerprint;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -54,7 +55,7 @@ class RegisterMachine implements StateMachine<RegisterWrite, Integer, RegisterAn
 
     @Override
     public RegisterAnswer apply(RegisterWrite write, ApplyContext<RegisterAnswer> context) {
-        Finding.unless(
+        Finding.requireSafety(
                 commandVersionOf(write) <= Math.min(version, context.commandVersion()),
                 () -> write + " is newer than its replica, or than the version in force");
         RegisterAnswer answer = apply(write);

@@ -2,6 +2,7 @@ package io.github.reactiveraft.test.chaos;
 
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.test.chaos.verdict.Finding;
 import io.github.reactiveraft.test.sim.Simulation;
 import io.github.reactiveraft.test.sim.check.SafetyChecks;
 import java.time.Duration;
@@ -32,10 +33,11 @@ final class RemoteWatcher {
     /** Requires that it gets past all commands so far, each of which has a change, and ends the watch. */
     void requireCaughtUp(SafetyChecks log) {
         long count = log.executedUpTo(log.committed().lastIndex());
-        Finding.unless(
-                simulation.runUntil(() -> log.executedUpTo(nextIndex - 1) >= count, LIMIT),
+        boolean isCaughtUp = simulation.runUntil(() -> log.executedUpTo(nextIndex - 1) >= count, LIMIT);
+        watch.dispose();
+        Finding.requireProgress(
+                isCaughtUp,
                 () -> "While faults stay, a client's watcher waits at index " + nextIndex + " of "
                         + log.committed().lastIndex());
-        watch.dispose();
     }
 }

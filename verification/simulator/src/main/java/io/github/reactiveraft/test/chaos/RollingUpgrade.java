@@ -1,5 +1,6 @@
 package io.github.reactiveraft.test.chaos;
 
+import io.github.reactiveraft.test.chaos.verdict.Finding;
 import io.github.reactiveraft.test.sim.SimCluster;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -57,7 +58,7 @@ final class RollingUpgrade {
 
     /** A member that is lost for good may hold the switch up; nothing else may. */
     void check() {
-        Finding.unless(
+        Finding.requireProgress(
                 machines.trusted().size() < cluster.size()
                         || cluster.applied(0).stream().anyMatch(write -> versionOf(write) == 2),
                 () -> "All members are upgraded, and the new command is still refused");

@@ -12,6 +12,7 @@ import io.github.reactiveraft.test.sim.SimCluster;
 import io.github.reactiveraft.test.sim.SimProcess;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -39,8 +40,8 @@ final class ServingPhases<C, Q, R> {
         return group.client();
     }
 
-    int leader() {
-        return cluster.number(group.leader().orElseThrow().node());
+    Optional<Integer> leader() {
+        return group.leader().map(status -> cluster.number(status.node()));
     }
 
     /** Repairs only a majority, and leaves all other faults of the run as they are at this moment. */
@@ -93,6 +94,7 @@ final class ServingPhases<C, Q, R> {
     private void check(Predicate<NodeId> isSound) {
         ServingCheck.run(
                 cluster.simulation(),
+                machines.findings(),
                 List.of(new ServingCheck<>(cluster.simulation(), cluster.network(), group, isSound)));
     }
 

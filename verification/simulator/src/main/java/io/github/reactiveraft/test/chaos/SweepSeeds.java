@@ -4,7 +4,6 @@ import io.github.reactiveraft.test.chaos.mistakes.MistakePlan;
 import io.github.reactiveraft.test.chaos.mistakes.MistakeReport;
 import io.github.reactiveraft.test.chaos.mistakes.MistakeRun;
 import java.util.Collections;
-import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -89,7 +88,6 @@ public final class SweepSeeds {
                 report.operationCount(),
                 0,
                 report.traceHash(),
-                report.violation(),
-                Optional.empty());
+                report.verdicts());
     }
 }

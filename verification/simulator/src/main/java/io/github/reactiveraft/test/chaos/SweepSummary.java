@@ -1,6 +1,8 @@
 package io.github.reactiveraft.test.chaos;
 
 import io.github.reactiveraft.test.chaos.mistakes.Mistake;
+import io.github.reactiveraft.test.chaos.verdict.Finding;
+import io.github.reactiveraft.test.chaos.verdict.KnownLimit;
 import io.github.reactiveraft.test.sim.Fault;
 import io.github.reactiveraft.test.sim.FaultCounts;
 import java.time.Duration;
@@ -20,6 +22,7 @@ public final class SweepSummary {
     private final List<ChaosReport> violations = new ArrayList<>();
     private final List<ChaosReport> doubts = new ArrayList<>();
     private final SortedMap<Mistake, Long> mistakes = new TreeMap<>();
+    private final SortedMap<KnownLimit, Long> expected = new TreeMap<>();
     private Duration elapsed = Duration.ZERO;
     private long operationCount;
     private long takenOverCount;
@@ -39,9 +42,11 @@ public final class SweepSummary {
         enabled.addAll(report.enabled());
         report.mistakes().forEach((mistake, count) -> mistakes.merge(mistake, count, Long::sum));
         mistakeRunCount += report.mistakes().isEmpty() ? 0 : 1;
+        report.verdicts().expected().forEach(limit -> expected.merge(limit, 1L, Long::sum));
         if (report.violation().isPresent()) {
             violations.add(report);
-        } else if (report.doubt().isPresent()) {
+        }
+        if (report.doubt().isPresent()) {
             doubts.add(report);
         }
     }
@@ -86,7 +91,19 @@ public final class SweepSummary {
         return Collections.unmodifiableList(violations);
     }
 
-    /** The runs without a verdict. */
+    /** How many runs have a finding of this kind. One run may have findings of several kinds. */
+    public long count(Finding.Kind kind) {
+        return violations.stream()
+                .filter(report -> report.verdicts().violations().containsKey(kind))
+                .count();
+    }
+
+    /** How many runs have met this known limit. */
+    public long count(KnownLimit limit) {
+        return expected.getOrDefault(limit, 0L);
+    }
+
+    /** The runs without a complete verdict on safety. */
     public List<ChaosReport> doubts() {
         return Collections.unmodifiableList(doubts);
     }

@@ -6,6 +6,7 @@ import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.api.ReadMode;
 import io.github.reactiveraft.api.ReadToken;
 import io.github.reactiveraft.api.WatchPosition;
+import io.github.reactiveraft.test.chaos.verdict.Finding;
 import io.github.reactiveraft.test.sim.Fault;
 import io.github.reactiveraft.test.sim.SimCluster;
 import java.time.Duration;
@@ -179,14 +180,14 @@ final class Watcher {
             return;
         }
         int count = executedUpTo(index);
-        Finding.unless(
+        Finding.requireSafety(
                 index >= next - 1 && count >= place,
                 () -> "A state that " + this + " reads goes back to index " + index);
         RegisterMachine machine = new RegisterMachine();
         commands().subList(0, count).stream()
                 .filter(write -> write.key() == key)
                 .forEach(machine::apply);
-        Finding.unless(
+        Finding.requireSafety(
                 machine.query(key).equals(answer),
                 () -> "A state that " + this + " reads, said to be as of index " + index + ", has " + answer + " in k"
                         + key + " where the log has " + machine.query(key));
@@ -197,7 +198,7 @@ final class Watcher {
     }
 
     private int executedUpTo(long index) {
-        Finding.unless(
+        Finding.requireSafety(
                 index <= cluster.checks().committed().lastIndex(),
                 () -> this + " sees index " + index + ", which is not committed");
         return (int) cluster.checks().executedUpTo(index);
@@ -214,12 +215,12 @@ final class Watcher {
     private void seen(Change<RegisterAnswer> change) {
         long index = change.index();
         int known = place;
-        Finding.unless(
+        Finding.requireSafety(
                 executedUpTo(index) == known + 1 && executedUpTo(index - 1) == known,
                 () -> this + " sees " + change + ", which does not follow command " + known);
         List<RegisterAnswer> expected =
                 RegisterMachine.changes(commands().get(known), change.value().isDone());
-        Finding.unless(
+        Finding.requireSafety(
                 change.value().equals(expected.get(part)),
                 () -> this + " sees " + change + " where " + expected + " is due, after " + part + " of those");
         last = change.position();
@@ -258,7 +259,7 @@ final class Watcher {
                 return;
             }
             if (failure instanceof RaftException.Compacted compacted) {
-                Finding.unless(
+                Finding.requireSafety(
                         compacted.availableFrom() > next,
                         () -> Watcher.this + " is refused what is there: " + compacted.getMessage());
                 isStateWanted = true;

@@ -1,6 +1,8 @@
 package io.github.reactiveraft.test.cli;
 
+import io.github.reactiveraft.test.chaos.verdict.Finding;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
@@ -14,6 +16,15 @@ final class FindingText {
     private static final int LINE_LENGTH = 240;
 
     private FindingText() {}
+
+    /** The first line of a finding, such as {@code VIOLATION of safety}. */
+    static String headOf(Finding.Kind kind) {
+        return "VIOLATION of " + nameOf(kind);
+    }
+
+    static String nameOf(Finding.Kind kind) {
+        return kind.name().toLowerCase(Locale.ROOT);
+    }
 
     /**
      * Shortens a message.

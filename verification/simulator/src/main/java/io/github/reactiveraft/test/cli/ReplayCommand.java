@@ -1,6 +1,7 @@
 package io.github.reactiveraft.test.cli;
 
 import io.github.reactiveraft.test.chaos.ChaosReport;
+import io.github.reactiveraft.test.chaos.verdict.Verdicts;
 import java.io.PrintWriter;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -41,10 +42,14 @@ final class ReplayCommand extends SimulationCommand {
                 NumberFormats.count(report.operationCount(), "operation checked", "operations checked"),
                 report.elapsed().toSeconds(),
                 report.faults()));
-        report.violation()
-                .ifPresentOrElse(
-                        violation -> people.println(FindingText.of("VIOLATION", violation, report.reproduction())),
-                        () -> people.println(
-                                report.doubt().map(doubt -> "UNKNOWN: " + doubt).orElse("Nothing was violated.")));
+        Verdicts verdicts = report.verdicts();
+        verdicts.expected().forEach(limit -> people.println("Expected, " + limit + ": " + limit.reason()));
+        verdicts.violations()
+                .forEach((kind, violation) ->
+                        people.println(FindingText.of(FindingText.headOf(kind), violation, report.reproduction())));
+        verdicts.doubt().ifPresent(doubt -> people.println("UNKNOWN: " + doubt));
+        if (verdicts.isSound()) {
+            people.println("Nothing was violated.");
+        }
     }
 }

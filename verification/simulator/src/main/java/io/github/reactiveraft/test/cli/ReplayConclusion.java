@@ -1,6 +1,8 @@
 package io.github.reactiveraft.test.cli;
 
 import io.github.reactiveraft.test.chaos.ChaosReport;
+import io.github.reactiveraft.test.chaos.verdict.Finding;
+import io.github.reactiveraft.test.chaos.verdict.KnownLimit;
 import io.github.reactiveraft.test.sim.Fault;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -16,7 +18,9 @@ import java.util.Map;
  * @param faults how often each kind of fault was injected, by its name
  * @param operationsChecked client operations that were judged
  * @param violations 1 if something happened that must not happen
- * @param unknown 1 if there is no verdict
+ * @param violationsByKind the same for the rules of safety, of progress and of wording
+ * @param expected 1 for each known limit that the run has met, by its name
+ * @param unknown 1 if there is no complete verdict on safety
  */
 record ReplayConclusion(
         long seed,
@@ -26,6 +30,8 @@ record ReplayConclusion(
         Map<String, Long> faults,
         int operationsChecked,
         int violations,
+        Map<String, Integer> violationsByKind,
+        Map<String, Integer> expected,
         int unknown)
         implements Conclusion {
 
@@ -33,6 +39,14 @@ record ReplayConclusion(
         Map<String, Long> faults = new LinkedHashMap<>();
         for (Fault fault : Fault.values()) {
             faults.put(fault.name(), report.faults().count(fault));
+        }
+        Map<String, Integer> byKind = new LinkedHashMap<>();
+        for (Finding.Kind kind : Finding.Kind.values()) {
+            byKind.put(FindingText.nameOf(kind), report.verdicts().violations().containsKey(kind) ? 1 : 0);
+        }
+        Map<String, Integer> expected = new LinkedHashMap<>();
+        for (KnownLimit limit : KnownLimit.values()) {
+            expected.put(limit.name(), report.verdicts().expected().contains(limit) ? 1 : 0);
         }
         return new ReplayConclusion(
                 report.seed(),
@@ -42,6 +56,8 @@ record ReplayConclusion(
                 faults,
                 report.operationCount(),
                 report.violation().isPresent() ? 1 : 0,
+                byKind,
+                expected,
                 report.doubt().isPresent() ? 1 : 0);
     }
 

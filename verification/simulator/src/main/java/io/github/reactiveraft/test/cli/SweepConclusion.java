@@ -2,6 +2,8 @@ package io.github.reactiveraft.test.cli;
 
 import io.github.reactiveraft.test.chaos.SweepSummary;
 import io.github.reactiveraft.test.chaos.mistakes.Mistake;
+import io.github.reactiveraft.test.chaos.verdict.Finding;
+import io.github.reactiveraft.test.chaos.verdict.KnownLimit;
 import io.github.reactiveraft.test.sim.Fault;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -21,7 +23,9 @@ import java.util.Map;
  * @param snapshotsTakenOver how often a member gave up its log for a snapshot of another
  * @param crashPoints how many crash points were run to their end
  * @param violations runs in which something happened that must not happen
- * @param unknown runs without a verdict
+ * @param violationsByKind how many of those runs have broken a rule of safety, of progress and of wording
+ * @param expected how many runs have met each known limit, by its name
+ * @param unknown runs without a complete verdict on safety
  * @param missing kinds of faults that seeds might have injected and none did
  * @param seedsWithMistakes in how many of the seeds an operator made mistakes
  * @param mistakes how often each mistake was made, by its name
@@ -36,6 +40,8 @@ record SweepConclusion(
         long snapshotsTakenOver,
         int crashPoints,
         int violations,
+        Map<String, Long> violationsByKind,
+        Map<String, Long> expected,
         int unknown,
         List<String> missing,
         int seedsWithMistakes,
@@ -57,6 +63,14 @@ record SweepConclusion(
         for (Mistake mistake : Mistake.values()) {
             mistakes.put(mistake.name(), ofSeeds.count(mistake));
         }
+        Map<String, Long> byKind = new LinkedHashMap<>();
+        for (Finding.Kind kind : Finding.Kind.values()) {
+            byKind.put(FindingText.nameOf(kind), seeds.count(kind) + points.count(kind));
+        }
+        Map<String, Long> expected = new LinkedHashMap<>();
+        for (KnownLimit limit : KnownLimit.values()) {
+            expected.put(limit.name(), ofSeeds.count(limit) + ofPoints.count(limit));
+        }
         return new SweepConclusion(
                 ofSeeds.runCount(),
                 NumberFormats.rounded(NumberFormats.hours(elapsed)),
@@ -67,6 +81,8 @@ record SweepConclusion(
                 ofSeeds.takenOverCount() + ofPoints.takenOverCount(),
                 ofPoints.runCount(),
                 seeds.violationCount() + points.violationCount(),
+                byKind,
+                expected,
                 seeds.unknownCount() + points.unknownCount(),
                 ofSeeds.missing().stream().map(Fault::name).toList(),
                 ofSeeds.mistakeRunCount(),
@@ -106,6 +122,14 @@ record SweepConclusion(
             String weight = hasFewSeeds() ? ", which so few seeds do not make a finding" : "";
             people.println("Enabled, and never injected" + weight + ": " + String.join(", ", missing));
         }
+        expected.forEach((name, count) -> {
+            if (count > 0) {
+                people.println(NumberFormats.format(
+                        "Expected in %,d of the runs, %s: %s",
+                        count, name, KnownLimit.valueOf(name).reason()));
+            }
+        });
+        people.println("Violations by kind: " + violationsByKind);
         people.println(NumberFormats.count(violations, "violation", "violations") + ", " + unknown + " unknown.");
     }
 }

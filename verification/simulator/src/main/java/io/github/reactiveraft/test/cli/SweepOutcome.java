@@ -1,6 +1,7 @@
 package io.github.reactiveraft.test.cli;
 
 import io.github.reactiveraft.test.chaos.SweepSummary;
+import io.github.reactiveraft.test.chaos.verdict.Finding;
 
 /**
  * What became of runs of one kind.
@@ -17,6 +18,11 @@ record SweepOutcome(SweepSummary summary, int brokenCount, int lostCount) {
 
     int violationCount() {
         return summary.violations().size() + brokenCount;
+    }
+
+    /** A script that fails without any crash has no report that could tell the kind, so it counts against safety. */
+    long count(Finding.Kind kind) {
+        return summary.count(kind) + (kind == Finding.Kind.SAFETY ? brokenCount : 0);
     }
 
     int unknownCount() {

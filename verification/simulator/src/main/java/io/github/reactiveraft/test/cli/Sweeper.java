@@ -4,6 +4,7 @@ import io.github.reactiveraft.test.chaos.ChaosReport;
 import io.github.reactiveraft.test.chaos.ChaosSweep;
 import io.github.reactiveraft.test.chaos.CrashPoints;
 import io.github.reactiveraft.test.chaos.SweepSummary;
+import io.github.reactiveraft.test.chaos.verdict.Finding;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,7 +61,7 @@ final class Sweeper {
             } catch (AssertionError broken) {
                 brokenCount++;
                 String reproduction = SimulatorApp.PROGRAM + " crash-points --script '" + script + "'";
-                find("VIOLATION", String.valueOf(broken.getMessage()), reproduction);
+                find(FindingText.headOf(Finding.Kind.SAFETY), String.valueOf(broken.getMessage()), reproduction);
             }
         }
         return run("crash points", points.size(), brokenCount, sweep -> engine.points(points, sweep));
@@ -109,7 +110,9 @@ final class Sweeper {
     }
 
     private void find(ChaosReport report) {
-        report.violation().ifPresent(violation -> find("VIOLATION", violation, report.reproduction()));
+        report.verdicts()
+                .violations()
+                .forEach((kind, violation) -> find(FindingText.headOf(kind), violation, report.reproduction()));
         report.doubt()
                 .ifPresent(doubt -> find("UNKNOWN", "Seed " + report.seed() + ": " + doubt, report.reproduction()));
     }

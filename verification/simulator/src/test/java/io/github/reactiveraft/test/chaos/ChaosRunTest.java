@@ -2,6 +2,7 @@ package io.github.reactiveraft.test.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.reactiveraft.test.chaos.verdict.Finding;
 import io.github.reactiveraft.test.disk.Quiet;
 import io.github.reactiveraft.test.sim.Fault;
 import io.github.reactiveraft.test.sim.SimCluster;
@@ -103,6 +104,19 @@ class ChaosRunTest {
         ChaosReport report = planted((cluster, machines) -> cluster.disconnect(1));
 
         assertTold(report, "The healed cluster has not got to");
+        assertThat(report.verdicts().violations()).containsOnlyKeys(Finding.Kind.PROGRESS);
+    }
+
+    @Test
+    void historyIsJudgedAlthoughTheClusterDoesNotComeBack() {
+        ChaosReport report = planted((cluster, machines) -> {
+            cluster.disconnect(1);
+            RegisterWrite unknown = RegisterWrite.of(77, 1, 99, RegisterWrite.ANY);
+            cluster.node(0).orElseThrow().submit(unknown).subscribe();
+        });
+
+        assertThat(report.verdicts().violations()).containsOnlyKeys(Finding.Kind.SAFETY, Finding.Kind.PROGRESS);
+        assertTold(report, "Nobody sent");
     }
 
     @Test

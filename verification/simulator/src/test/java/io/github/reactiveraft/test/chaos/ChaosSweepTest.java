@@ -2,6 +2,8 @@ package io.github.reactiveraft.test.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.reactiveraft.test.chaos.verdict.Finding;
+import io.github.reactiveraft.test.chaos.verdict.Verdicts;
 import io.github.reactiveraft.test.disk.Quiet;
 import io.github.reactiveraft.test.sim.Fault;
 import io.github.reactiveraft.test.sim.FaultCounts;
@@ -9,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
@@ -56,10 +59,12 @@ class ChaosSweepTest {
         assertThat(summary.faults().count(Fault.CRASH)).isEqualTo(2);
         assertThat(summary.missing()).containsExactly(Fault.PAUSE);
         assertThat(summary.violations()).hasSize(1);
-        assertThat(summary.doubts()).hasSize(1);
+        assertThat(summary.doubts()).hasSize(2);
     }
 
     private static ChaosReport report(FaultCounts counts, Optional<String> violation, Optional<String> doubt) {
+        SortedMap<Finding.Kind, String> found = new TreeMap<>();
+        violation.ifPresent(what -> found.put(Finding.Kind.SAFETY, what));
         return new ChaosReport(
                 1,
                 "run it again",
@@ -70,7 +75,6 @@ class ChaosSweepTest {
                 10,
                 3,
                 1,
-                violation,
-                doubt);
+                new Verdicts(found, new TreeSet<>(), doubt));
     }
 }

@@ -3,6 +3,7 @@ package io.github.reactiveraft.test.chaos;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import io.github.reactiveraft.test.chaos.verdict.Finding;
 import io.github.reactiveraft.test.history.Verdict;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftAdmin;
+import io.github.reactiveraft.test.chaos.verdict.Finding;
 import io.github.reactiveraft.test.disk.Quiet;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;

@@ -18,7 +18,7 @@ class HostChaosSearch {
     @Timeout(value = 20, unit = TimeUnit.MINUTES)
     void noSeedFindsAnything() {
         for (long seed = 2; seed <= 60; seed += 2) {
-            new HostChaosRun(seed).run();
+            HostChaosTest.requireSound(HostChaosTest.runOf(seed).run());
         }
     }
 }

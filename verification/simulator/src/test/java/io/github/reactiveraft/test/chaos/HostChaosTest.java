@@ -42,12 +42,22 @@ class HostChaosTest {
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
     void groupsStaySafeAndConverge(long seed) {
-        HostChaosRun run = new HostChaosRun(seed);
+        HostChaosRun run = runOf(seed);
         if (Boolean.getBoolean("hosts.trace")) {
-            run.machines.cluster.simulation().listen(System.out::println);
+            run.listen(System.out::println);
         }
 
-        assertThat(run.run()).isPositive();
+        requireSound(run.run());
+    }
+
+    static HostChaosRun runOf(long seed) {
+        return new HostChaosRun(seed, "HostChaosTest with -Dhosts.seeds=" + seed);
+    }
+
+    static void requireSound(ChaosReport report) {
+        assertThat(report.violation()).isEmpty();
+        assertThat(report.doubt()).isEmpty();
+        assertThat(report.operationCount()).isPositive();
     }
 
     @Test
@@ -56,9 +66,7 @@ class HostChaosTest {
     }
 
     private static long traceOf(long seed) {
-        HostChaosRun run = new HostChaosRun(seed);
-        run.run();
-        return run.machines.cluster.simulation().traceHash();
+        return runOf(seed).run().traceHash();
     }
 
     /** In the seeds, a leader soon admits an empty replica, which hides what that would do alone. */
@@ -88,8 +96,8 @@ class HostChaosTest {
 
         long offset = Long.getLong("raft.seed-offset", 0);
         for (long seed = offset + 1; seed <= offset + SWEEP_SEED_COUNT; seed++) {
-            HostChaosRun run = new HostChaosRun(seed);
-            run.run();
+            HostChaosRun run = runOf(seed);
+            requireSound(run.run());
             happened.addAll(run.machines.happened);
             faults.addAll(run.machines.cluster.faults().counts());
         }

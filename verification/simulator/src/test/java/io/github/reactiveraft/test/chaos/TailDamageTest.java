@@ -37,7 +37,7 @@ class TailDamageTest {
 
     @Test
     void hostNoticesEachLoss() {
-        HostChaosRun run = new HostChaosRun(2 * offset + 27_013_400_004L);
+        HostChaosRun run = HostChaosTest.runOf(2 * offset + 27_013_400_004L);
         HostMachines machines = run.machines;
         HostTailDamage tails = new HostTailDamage(machines);
         SimHost victim = machines.victim.orElseThrow();
@@ -49,7 +49,7 @@ class TailDamageTest {
         });
         machines.repeat(3_000, () -> tails.strike(victim));
 
-        assertThat(run.run()).isPositive();
+        HostChaosTest.requireSound(run.run());
 
         assertThat(events).isNotEmpty();
     }

@@ -4,6 +4,8 @@ import io.github.reactiveraft.test.chaos.ChaosReport;
 import io.github.reactiveraft.test.chaos.ChaosSweep;
 import io.github.reactiveraft.test.chaos.CrashPoints;
 import io.github.reactiveraft.test.chaos.SweepSeeds;
+import io.github.reactiveraft.test.chaos.verdict.Finding;
+import io.github.reactiveraft.test.chaos.verdict.Verdicts;
 import io.github.reactiveraft.test.lab.LabOutcome;
 import io.github.reactiveraft.test.lab.LabSweep;
 import io.github.reactiveraft.test.lab.LabTally;
@@ -27,6 +29,7 @@ final class FakeEngine implements Engine {
     private static final String SCRIPT = "a cluster of one";
 
     private final SortedMap<Long, String> violations = new TreeMap<>();
+    private final SortedSet<Long> stuck = new TreeSet<>();
     private final SortedMap<Long, String> doubts = new TreeMap<>();
     private final SortedSet<Long> lost = new TreeSet<>();
     private final SortedSet<Fault> enabled = new TreeSet<>();
@@ -36,6 +39,12 @@ final class FakeEngine implements Engine {
 
     FakeEngine violate(long seed, String message) {
         violations.put(seed, message);
+        return this;
+    }
+
+    /** A run without progress. */
+    FakeEngine stick(long seed) {
+        stuck.add(seed);
         return this;
     }
 
@@ -123,6 +132,11 @@ final class FakeEngine implements Engine {
     }
 
     private ChaosReport report(long seed, String reproduction) {
+        SortedMap<Finding.Kind, String> found = new TreeMap<>();
+        Optional.ofNullable(violations.get(seed)).ifPresent(message -> found.put(Finding.Kind.SAFETY, message));
+        if (stuck.contains(seed)) {
+            found.put(Finding.Kind.PROGRESS, "no leader");
+        }
         return new ChaosReport(
                 seed,
                 reproduction,
@@ -133,7 +147,6 @@ final class FakeEngine implements Engine {
                 10,
                 takenOverCount,
                 1,
-                Optional.ofNullable(violations.get(seed)),
-                Optional.ofNullable(doubts.get(seed)));
+                new Verdicts(found, new TreeSet<>(), Optional.ofNullable(doubts.get(seed))));
     }
 }

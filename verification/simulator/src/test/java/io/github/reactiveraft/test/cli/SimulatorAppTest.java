@@ -82,6 +82,8 @@ class SimulatorAppTest {
                         "snapshotsTakenOver",
                         "crashPoints",
                         "violations",
+                        "violationsByKind",
+                        "expected",
                         "unknown",
                         "missing",
                         "seedsWithMistakes",

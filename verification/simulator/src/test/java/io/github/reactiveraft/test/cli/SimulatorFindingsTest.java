@@ -30,10 +30,23 @@ class SimulatorFindingsTest {
         assertThat(line.json().get("seeds").asInt()).isEqualTo(3);
         assertThat(line.json().get("violations").asInt()).isEqualTo(1);
         assertThat(line.out())
-                .startsWith("VIOLATION", "  Seed 2 at PT4S: two leaders", "  to repeat: " + REPLAY_2)
+                .startsWith("VIOLATION of safety", "  Seed 2 at PT4S: two leaders", "  to repeat: " + REPLAY_2)
                 .contains("    ... behind 36 events:", "    PT37S event 37.", "    PT60S event 60.")
                 .doesNotContain("    PT36S event 36.")
                 .hasSizeLessThan(40);
+    }
+
+    @Test
+    void kindsAreCountedApartAndEachFailsTheSweep() {
+        FakeEngine both = new FakeEngine().violate(2, VIOLATION).stick(2).stick(3);
+
+        CommandLineRun line = CommandLineRun.execute(both, "sweep --seeds 3 --no-crash-points");
+        CommandLineRun stuck = CommandLineRun.execute(new FakeEngine().stick(3), "sweep --seeds 3 --no-crash-points");
+
+        assertThat(line.json().get("violations").asInt()).isEqualTo(2);
+        assertThat(line.json().get("violationsByKind")).hasToString("{\"safety\":1,\"progress\":2,\"wording\":0}");
+        assertThat(line.out()).contains("VIOLATION of safety", "VIOLATION of progress");
+        assertThat(stuck.exitCode()).isEqualTo(1);
     }
 
     @Test

@@ -45,7 +45,7 @@ final class IdentityChecks<C, Q, R> {
 
     private void onBound(Host<C, Q, R> host, ClusterIdentity identity) {
         ClusterId before = idsByDirectory.put(host.directoryId(), identity.id());
-        site.require(
+        site.requireSafety(
                 before == null
                         || before.equals(identity.id())
                         || (identity.isRestored() && host.node().isEmpty()),
@@ -63,7 +63,7 @@ final class IdentityChecks<C, Q, R> {
     private void requireNoCluster(Host<C, Q, R> host, Host<C, Q, R> peer) {
         Duration since = host.emptiedAt();
         boolean wasReachable = peer.isRunningSince(since) && faults.isConnectedSince(since);
-        site.require(
+        site.requireSafety(
                 !peer.isBoundSince(since) || !(wasReachable || site.plan().isStrict()),
                 () -> host + " has bootstrapped a second cluster, though its initial member " + peer + " has one");
     }
@@ -71,7 +71,7 @@ final class IdentityChecks<C, Q, R> {
     private void requireNoBlame(Host<C, Q, R> host) {
         host.node()
                 .map(RaftNode::diagnosis)
-                .ifPresent(diagnosis -> site.require(
+                .ifPresent(diagnosis -> site.requireWording(
                         !BLAME.contains(diagnosis.cause())
                                 || !diagnosis.members().contains(host.id()),
                         () -> "The healthy member " + host + " is told: " + diagnosis.sentence()));

@@ -1,5 +1,6 @@
 package io.github.reactiveraft.test.chaos.mistakes;
 
+import io.github.reactiveraft.test.chaos.verdict.Verdicts;
 import io.github.reactiveraft.test.sim.FaultCounts;
 import java.time.Duration;
 import java.util.Optional;
@@ -13,7 +14,7 @@ import java.util.SortedMap;
  * @param faults the crashes, partitions and slow links
  * @param operationCount the client operations that were checked
  * @param traceHash stands for everything that happened
- * @param violation what must not have happened, with the line that repeats it; empty if nothing
+ * @param verdicts how it was judged
  */
 public record MistakeReport(
         Duration elapsed,
@@ -21,4 +22,10 @@ public record MistakeReport(
         FaultCounts faults,
         int operationCount,
         long traceHash,
-        Optional<String> violation) {}
+        Verdicts verdicts) {
+
+    /** The finding of the gravest kind, with the line that repeats it; empty if there is none. */
+    public Optional<String> violation() {
+        return verdicts.violation();
+    }
+}

@@ -9,6 +9,7 @@ import io.github.reactiveraft.api.RaftStatus;
 import io.github.reactiveraft.test.chaos.serving.LastingFaults;
 import io.github.reactiveraft.test.chaos.serving.ServingCheck;
 import io.github.reactiveraft.test.chaos.serving.ServingGroup;
+import io.github.reactiveraft.test.chaos.verdict.Verdicts;
 import io.github.reactiveraft.test.sim.SimProcess;
 import io.github.reactiveraft.test.sim.Simulation;
 import java.time.Duration;
@@ -48,6 +49,7 @@ public final class MistakeRun<C, Q, R> {
     private static final int CLIENT_COUNT = 4;
 
     private final Site<C, Q, R> site;
+    private final String reproduction;
     private final Intent<C, Q, R> intent;
     private final Faults<C, Q, R> faults;
     private final Repairs<C, Q, R> repairs;
@@ -55,7 +57,8 @@ public final class MistakeRun<C, Q, R> {
     private final List<RaftClient<C, Q, R>> clients = new ArrayList<>();
     private final Disposable.Composite load = Disposables.composite();
 
-    private MistakeRun(Site<C, Q, R> site) {
+    private MistakeRun(Site<C, Q, R> site, String reproduction) {
+        this.reproduction = reproduction;
         this.site = site;
         this.intent = new Intent<>(site);
         this.faults = new Faults<>(site);
@@ -75,7 +78,8 @@ public final class MistakeRun<C, Q, R> {
     /** Prepares a run with another workload. */
     public static <C, Q, R> MistakeRun<C, Q, R> of(
             MistakePlan plan, String reproduction, BiFunction<Simulation, Histories, Workload<C, Q, R>> workloads) {
-        return new MistakeRun<>(new Site<>(plan, Simulation.ofSeed(plan.seed(), reproduction), workloads));
+        return new MistakeRun<>(
+                new Site<>(plan, Simulation.ofSeed(plan.seed(), reproduction), workloads), reproduction);
     }
 
     /** Runs like {@link #run}, and hands over everything that happens, one event a line. */
@@ -84,13 +88,12 @@ public final class MistakeRun<C, Q, R> {
         return run();
     }
 
-    /** Runs the plan, once, on the thread that has prepared it. */
+    /** Runs the plan, once, on the thread that has prepared it. A workload judges each answer when it arrives. */
     public MistakeReport run() {
         Simulation simulation = site.simulation();
+        Verdicts verdicts;
         try {
-            act();
-        } catch (RuntimeException | AssertionError failure) {
-            simulation.fail(failure);
+            verdicts = site.findings().judge(reproduction, this::act);
         } finally {
             site.stores().close();
         }
@@ -100,7 +103,7 @@ public final class MistakeRun<C, Q, R> {
                 site.network().faultCounts(),
                 site.workload().operationCount(),
                 simulation.traceHash(),
-                simulation.failure().map(Throwable::getMessage));
+                verdicts);
     }
 
     private void act() {
@@ -151,6 +154,7 @@ public final class MistakeRun<C, Q, R> {
         load.dispose();
         ServingCheck.run(
                 site.simulation(),
+                site.findings(),
                 List.of(new ServingCheck<>(site.simulation(), site.network(), group, lasting::isSound)));
         requireEnd(site.workload().finish(group.client()), "The last check");
     }
@@ -210,7 +214,7 @@ public final class MistakeRun<C, Q, R> {
                         ? !now.isJoint()
                         : !now.end().members().keySet().stream().allMatch(intent::isIntact))
                 .isPresent();
-        site.require(
+        site.requireProgress(
                 site.await(() -> isSettled.getAsBoolean() || !intent.hasHealthyQuorum(), LIMIT),
                 () -> "A healthy quorum has no leader, or does not finish its change: " + intent.membership());
         if (intent.hasHealthyQuorum()) {
@@ -222,7 +226,8 @@ public final class MistakeRun<C, Q, R> {
         site.note("The operator repairs");
         if (!intent.isDecided()) {
             Predicate<Host<C, Q, R>> isBound = host -> host.clusterId().isPresent();
-            site.require(site.await(() -> !site.hosts(isBound).isEmpty(), LIMIT), () -> "No cluster is bootstrapped");
+            site.requireProgress(
+                    site.await(() -> !site.hosts(isBound).isEmpty(), LIMIT), () -> "No cluster is bootstrapped");
             intent.adopt(site.any(site.hosts(isBound)));
         }
         Members wanted = Intent.membersOf(
@@ -231,7 +236,7 @@ public final class MistakeRun<C, Q, R> {
                         : site.some(site.ids(), site.plan().voterCount()));
         repairs.reach(wanted);
         List<Host<C, Q, R>> voters = wanted.voters().stream().map(site::host).toList();
-        site.require(
+        site.requireProgress(
                 site.await(
                         () -> voters.stream().allMatch(host -> host.clusterId().isPresent()), LIMIT),
                 () -> "Not all of " + voters + " have a cluster id");
@@ -253,7 +258,7 @@ public final class MistakeRun<C, Q, R> {
         boolean mayRefuse =
                 !member.isRestored() && !member.clusterId().stream().toList().containsAll(ids);
         Mono<Void> probe = site.workload().probe(client);
-        site.require(
+        site.requireProgress(
                 site.complete(mayRefuse ? probe : retried(probe), FOLLOW_LIMIT),
                 () -> "A client of " + ids + " that stayed connected is not served within " + FOLLOW_LIMIT);
     }
@@ -275,18 +280,19 @@ public final class MistakeRun<C, Q, R> {
         BooleanSupplier isDisturbed = () -> !voters.stream().allMatch(Host::isReady);
         if (site.await(isDisturbed, STEADY)) {
             requireReady(voters);
-            site.require(!site.await(isDisturbed, STEADY), () -> voters + " do not stay ready beside a stranger");
+            site.requireProgress(
+                    !site.await(isDisturbed, STEADY), () -> voters + " do not stay ready beside a stranger");
         }
     }
 
     private void requireReady(List<Host<C, Q, R>> voters) {
-        site.require(
+        site.requireProgress(
                 site.await(() -> voters.stream().allMatch(Host::isReady), LIMIT),
                 () -> "Not all of the healthy voters " + voters + " are ready after " + LIMIT);
     }
 
     private void requireEnd(Mono<Void> work, String what) {
-        site.require(site.complete(retried(work), LIMIT), () -> what + " does not finish within " + LIMIT);
+        site.requireProgress(site.complete(retried(work), LIMIT), () -> what + " does not finish within " + LIMIT);
     }
 
     private Mono<Void> retried(Mono<Void> work) {

@@ -166,7 +166,7 @@ final class Mistakes<C, Q, R> {
             intent.onAskedFor(wanted);
         }
         site.note(asked + " is told to add " + stranger);
-        Mono<Void> added = Mono.fromRunnable(() -> site.require(
+        Mono<Void> added = Mono.fromRunnable(() -> site.requireSafety(
                 !stranger.clusterId().equals(own), () -> asked + " has added " + stranger + " of another cluster"));
         site.complete(asked.node().orElseThrow().admin().changeMembers(wanted).then(added), SHORT_WAIT);
     }
@@ -241,7 +241,8 @@ final class Mistakes<C, Q, R> {
         first.holdAtLevelZero(false);
         first.restart();
         site.pause(1_500);
-        site.require(site.hosts(host -> host.clusterId().isPresent()).isEmpty(), () -> "The switch was not held back");
+        site.requireSafety(
+                site.hosts(host -> host.clusterId().isPresent()).isEmpty(), () -> "The switch was not held back");
         first.holdAtLevelZero(true);
         first.restart();
         if (random.nextBoolean()) {

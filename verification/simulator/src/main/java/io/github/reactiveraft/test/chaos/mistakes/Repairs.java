@@ -67,7 +67,7 @@ final class Repairs<C, Q, R> {
         Duration end = site.now().plus(LIMIT);
         wiped.clear();
         while (!isInOrder(wanted)) {
-            site.require(
+            site.requireProgress(
                     site.now().compareTo(end) < 0,
                     () -> "The members are " + intent.membership().orElse(Membership.NONE) + ", not " + wanted + ", "
                             + LIMIT + " after the repair began; the last refusal: " + lastRefusal);
@@ -164,7 +164,7 @@ final class Repairs<C, Q, R> {
                 .isMajorityLeft()) {
             survivors.stream().filter(Repairs::isWaitingForAnotherCluster).forEach(this::replaceOtherClusters);
             // A late handshake of the other cluster can make a node ask for one more restart.
-            site.require(
+            site.requireProgress(
                     site.await(
                             () -> intent.leader().isPresent()
                                     || survivors.stream().anyMatch(Repairs::asksForRestart),
@@ -262,7 +262,7 @@ final class Repairs<C, Q, R> {
                 })
                 .doOnComplete(() -> backups.add(file.toByteArray()))
                 .doOnError(site.simulation()::fail);
-        site.require(site.complete(chunks, LIMIT), () -> "The backup of " + node.id() + " does not end");
+        site.requireProgress(site.complete(chunks, LIMIT), () -> "The backup of " + node.id() + " does not end");
     }
 
     /** Restores one voter and wipes the others, as the manual says; or restores each, as for release 0.2. */
@@ -313,7 +313,7 @@ final class Repairs<C, Q, R> {
     }
 
     private void awaitNewId(Host<C, Q, R> host, Optional<ClusterId> before) {
-        site.require(
+        site.requireProgress(
                 site.await(
                         () -> host.clusterId().isPresent() && !host.clusterId().equals(before), START_LIMIT),
                 () -> host + " has got no new cluster id");

@@ -4,6 +4,8 @@ import io.github.reactiveraft.api.ClusterIdentity;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.test.chaos.store.MemoryDirectory;
+import io.github.reactiveraft.test.chaos.verdict.Finding;
+import io.github.reactiveraft.test.chaos.verdict.Findings;
 import io.github.reactiveraft.test.sim.SimNetwork;
 import io.github.reactiveraft.test.sim.Simulation;
 import java.time.Duration;
@@ -33,6 +35,7 @@ final class Site<C, Q, R> {
     private final MistakePlan plan;
     private final Simulation simulation;
     private final SimNetwork network;
+    private final Findings findings;
     private final Scheduler timers;
     private final RandomGenerator random;
     private final MemoryDirectory stores = new MemoryDirectory();
@@ -50,6 +53,7 @@ final class Site<C, Q, R> {
         this.plan = plan;
         this.simulation = simulation;
         this.network = new SimNetwork(simulation, ids);
+        this.findings = new Findings(simulation);
         this.timers = simulation.scheduler();
         this.random = simulation.random("operator");
         this.workload = workloads.apply(simulation, histories);
@@ -71,6 +75,10 @@ final class Site<C, Q, R> {
 
     SimNetwork network() {
         return network;
+    }
+
+    Findings findings() {
+        return findings;
     }
 
     Scheduler timers() {
@@ -189,11 +197,26 @@ final class Site<C, Q, R> {
     }
 
     /** Fails the run, with what each node says of itself. */
-    void require(boolean holds, Supplier<String> otherwise) {
+    void requireSafety(boolean holds, Supplier<String> otherwise) {
         if (!holds) {
-            String states = hosts.stream().map(this::describe).collect(Collectors.joining());
-            simulation.fail(new AssertionError(otherwise.get() + states));
+            findings.add(Finding.safety(otherwise.get() + states()));
         }
+    }
+
+    /** Throws a finding, so it must not be called from inside the simulation. */
+    void requireProgress(boolean holds, Supplier<String> otherwise) {
+        Finding.requireProgress(holds, () -> otherwise.get() + states());
+    }
+
+    /** Notes a finding, and lets the run go on. */
+    void requireWording(boolean holds, Supplier<String> otherwise) {
+        if (!holds) {
+            findings.add(Finding.wording(otherwise.get() + states()));
+        }
+    }
+
+    private String states() {
+        return hosts.stream().map(this::describe).collect(Collectors.joining());
     }
 
     private String describe(Host<C, Q, R> host) {

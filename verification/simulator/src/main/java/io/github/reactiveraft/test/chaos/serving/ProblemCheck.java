@@ -15,6 +15,7 @@ import io.github.reactiveraft.api.session.Problem;
 import io.github.reactiveraft.api.session.ProblemCode;
 import io.github.reactiveraft.api.session.Problems;
 import io.github.reactiveraft.api.session.Problems.Tree;
+import io.github.reactiveraft.test.chaos.verdict.Finding;
 import io.github.reactiveraft.test.sim.Firewall;
 import io.github.reactiveraft.test.sim.SimMachine;
 import io.github.reactiveraft.test.sim.SimNetwork;
@@ -114,22 +115,30 @@ public record ProblemCheck(
         network.firewall().block(reader, victim.id(), Firewall.Action.REJECT);
         Runnable repair = inject(fault, victim);
         Disposable commands = startLoad();
+        Optional<Tree> found;
+        try {
+            found = awaitOneProblem(fault, victim.id());
+        } finally {
+            commands.dispose();
+            repair.run();
+            network.firewall().open();
+        }
+        requireNoProblem();
+        return found;
+    }
+
+    private Optional<Tree> awaitOneProblem(OneFault fault, NodeId victim) {
         simulation.advance(NOTICED);
         // With only two members, nothing tells at which end their connection is broken.
         boolean isEitherEnd = members.size() == 2 && fault == OneFault.NO_OUTGOING_CONNECTIONS;
         List<Tree> found = await(
                 NOTICED,
-                "The one fault " + fault + " of " + victim.id() + " is not reported as its one problem",
+                "The one fault " + fault + " of " + victim + " is not reported as its one problem",
                 trees -> trees.isEmpty()
                         ? !fault.isAlwaysNoticed()
                         : trees.size() == 1
                                 && (isEitherEnd
-                                        || victim.id()
-                                                .equals(trees.get(0).cause().member())));
-        commands.dispose();
-        repair.run();
-        network.firewall().open();
-        requireNoProblem();
+                                        || victim.equals(trees.get(0).cause().member())));
         return found.stream().findFirst();
     }
 
@@ -161,8 +170,11 @@ public record ProblemCheck(
 
     private void requireNoProblem() {
         Disposable commands = startLoad();
-        await(FORGOTTEN, "A cluster without a fault has problems", List::isEmpty);
-        commands.dispose();
+        try {
+            await(FORGOTTEN, "A cluster without a fault has problems", List::isEmpty);
+        } finally {
+            commands.dispose();
+        }
     }
 
     private Disposable startLoad() {
@@ -180,8 +192,8 @@ public record ProblemCheck(
                 return found.get();
             }
             if (simulation.elapsed().compareTo(end) >= 0) {
-                throw new AssertionError(
-                        complaint + ": " + found.map(ProblemCheck::describe).orElse("there is no report"));
+                throw found.map(trees -> Finding.wording(complaint + ": " + describe(trees)))
+                        .orElseGet(() -> Finding.progress(complaint + ": there is no report"));
             }
             simulation.advance(ROUND);
         }

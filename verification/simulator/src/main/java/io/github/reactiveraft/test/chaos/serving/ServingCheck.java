@@ -6,6 +6,8 @@ import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.api.RaftStatus;
+import io.github.reactiveraft.test.chaos.verdict.Finding;
+import io.github.reactiveraft.test.chaos.verdict.Findings;
 import io.github.reactiveraft.test.sim.SimNetwork;
 import io.github.reactiveraft.test.sim.Simulation;
 import java.time.Duration;
@@ -60,13 +62,18 @@ public final class ServingCheck<C, Q, R> {
         return this;
     }
 
-    /** Runs the checks of several groups side by side, and throws what they find. */
-    public static void run(Simulation simulation, List<ServingCheck<?, ?, ?>> checks) {
+    /** Runs the checks of several groups side by side, and adds what they find to the findings. */
+    public static void run(Simulation simulation, Findings findings, List<ServingCheck<?, ?, ?>> checks) {
         Disposable running = Flux.fromIterable(checks)
-                .flatMap(each -> each.firstCalls().and(each.check()).takeUntilOther(each.lossOfMajority))
+                .flatMap(each -> each.firstCalls()
+                        .and(each.check(findings))
+                        .takeUntilOther(each.lossOfMajority)
+                        .doOnError(Finding.class, findings::add)
+                        .onErrorComplete(Finding.class))
                 .subscribe(none -> {}, simulation::fail);
         if (!simulation.runUntil(running::isDisposed, LIMIT.multipliedBy(5))) {
-            throw new AssertionError("While faults stay, the leaders keep changing");
+            running.dispose();
+            findings.add(Finding.progress("While faults stay, the leaders keep changing"));
         }
         simulation.advance(Duration.ZERO);
     }
@@ -81,20 +88,21 @@ public final class ServingCheck<C, Q, R> {
     /** A process that has ended owes no answer. */
     private Mono<Void> endingProbe(RaftNode<C, Q, R> member) {
         Mono<Void> late = Mono.defer(() -> group.members().get().contains(member)
-                ? finding(member.id() + " has a call that never ends")
+                ? noProgress(member.id() + " has a call that never ends")
                 : Mono.empty());
         return probe(member).timeout(CALL_LIMIT, late, world);
     }
 
     /** What the members must do depends on who leads, so it counts only if the leader has stayed. */
-    private Mono<Void> check() {
+    private Mono<Void> check(Findings findings) {
         return settledLeader()
                 .flatMap(leader -> Flux.fromIterable(group.members().get())
                         .flatMap(member -> complaint(member, leader.node()))
                         .collectList()
                         .filter(complaints -> stillLeads(leader)))
                 .repeatWhenEmpty(rounds -> rounds)
-                .flatMap(complaints -> complaints.isEmpty() ? Mono.empty() : finding(String.join("; ", complaints)));
+                .doOnNext(complaints -> complaints.forEach(findings::add))
+                .then();
     }
 
     private Mono<RaftStatus> settledLeader() {
@@ -104,7 +112,7 @@ public final class ServingCheck<C, Q, R> {
                 .filter(this::stillLeads)
                 .delayUntil(leader -> untilServed(group.client()))
                 .repeatWhenEmpty(rounds -> rounds.delayElements(RETRY_PAUSE, world))
-                .timeout(LIMIT, finding("no leader settles and serves the client within " + LIMIT), world);
+                .timeout(LIMIT, noProgress("no leader settles and serves the client within " + LIMIT), world);
     }
 
     private boolean stillLeads(RaftStatus leader) {
@@ -112,14 +120,20 @@ public final class ServingCheck<C, Q, R> {
     }
 
     /** Empty if the member serves, or rightly says that it does not. */
-    private Mono<String> complaint(RaftNode<C, Q, R> member, NodeId leader) {
+    private Mono<Finding> complaint(RaftNode<C, Q, R> member, NodeId leader) {
         NodeId id = member.id();
-        Mono<String> complaint = isSound.test(id) && isConnected(id, leader) && isCalm(id, leader)
-                ? untilServed(member).cast(String.class).timeout(LIMIT, Mono.just("does not serve"), world)
+        Mono<Finding> complaint = isSound.test(id) && isConnected(id, leader) && isCalm(id, leader)
+                ? untilServed(member)
+                        .cast(Finding.class)
+                        .timeout(
+                                LIMIT,
+                                Mono.fromSupplier(() -> Finding.progress(describe(id + " does not serve"))),
+                                world)
                 : falseClaim(member, leader)
                         // Its connection may have failed only now, as when it had been stuck for a while.
-                        .flatMap(first -> Mono.delay(STEADY, world).then(falseClaim(member, leader)));
-        return complaint.filter(what -> group.members().get().contains(member)).map(what -> id + " " + what);
+                        .flatMap(first -> Mono.delay(STEADY, world).then(falseClaim(member, leader)))
+                        .map(claim -> Finding.wording(describe(id + " " + claim)));
+        return complaint.filter(what -> group.members().get().contains(member));
     }
 
     private Mono<String> falseClaim(RaftNode<C, Q, R> member, NodeId leader) {
@@ -167,11 +181,15 @@ public final class ServingCheck<C, Q, R> {
                         .scheduler(world));
     }
 
-    private <T> Mono<T> finding(String what) {
-        return Mono.error(() -> new AssertionError("While faults stay in " + group.name() + ", " + what
+    private <T> Mono<T> noProgress(String what) {
+        return Mono.error(() -> Finding.progress(describe(what)));
+    }
+
+    private String describe(String what) {
+        return "While faults stay in " + group.name() + ", " + what
                 + "\n  firewall: " + network.firewall()
                 + group.members().get().stream()
                         .map(member -> "\n  " + member.status() + " " + member.health())
-                        .collect(Collectors.joining())));
+                        .collect(Collectors.joining());
     }
 }
