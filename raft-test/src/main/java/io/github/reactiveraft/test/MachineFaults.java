@@ -150,13 +150,13 @@ final class MachineFaults {
         machine.process().ifPresent(process -> process.clockRate(factor));
     }
 
-    private static void requireDelay(Duration delay) {
+    static void requireDelay(Duration delay) {
         if (delay.isNegative()) {
             throw new IllegalArgumentException("A delay is zero or more, but is " + delay);
         }
     }
 
-    private static void requireThroughput(long bytesPerSecond) {
+    static void requireThroughput(long bytesPerSecond) {
         if (bytesPerSecond < 0) {
             throw new IllegalArgumentException(
                     "A limit takes 1 or more bytes per second, or 0 for none, but is " + bytesPerSecond);

@@ -81,6 +81,32 @@ public abstract class SimulatedCluster {
         cluster.network().firewall().blockOutgoing(nodeNamed(node), Firewall.Action.DROP);
     }
 
+    /**
+     * Delays all messages between a remote client and the nodes, in each direction. A delay of zero, or {@link #heal},
+     * restores the normal speed.
+     *
+     * @param client the name of a client that was created before; that of a {@link HostCluster} is named {@code client}
+     * @throws IllegalArgumentException if the name is unknown, or the delay is negative
+     */
+    public void slowClient(String client, Duration delay) {
+        run.requireOwner();
+        MachineFaults.requireDelay(delay);
+        cluster.network().linksOf(NodeId.of(client)).forEach(link -> link.slow(delay, Duration.ZERO));
+    }
+
+    /**
+     * Limits the bandwidth between a remote client and each node, in each direction. Commands, queries, results,
+     * changes and backups then take as long as their bytes need. A limit of 0, or {@link #heal}, ends it.
+     *
+     * @param client the name of a client that was created before; that of a {@link HostCluster} is named {@code client}
+     * @throws IllegalArgumentException if the name is unknown, or the limit is negative
+     */
+    public void narrowClient(String client, long bytesPerSecond) {
+        run.requireOwner();
+        MachineFaults.requireThroughput(bytesPerSecond);
+        cluster.network().linksOf(NodeId.of(client)).forEach(link -> link.narrow(bytesPerSecond));
+    }
+
     private NodeId nodeNamed(String name) {
         run.requireOwner();
         List<NodeId> all = machines.stream().map(MachineFaults::id).toList();

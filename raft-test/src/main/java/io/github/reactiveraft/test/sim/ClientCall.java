@@ -1,15 +1,21 @@
 package io.github.reactiveraft.test.sim;
 
+import io.github.reactiveraft.api.Change;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.model.Bytes;
+import io.github.reactiveraft.api.spi.TopicEvent;
 import io.github.reactiveraft.test.sim.check.Fingerprint;
+import java.util.Optional;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.MonoSink;
+import reactor.util.function.Tuple2;
 
 /**
  * What a client in another process asks a member. It sees failures as over the production transport. Its payloads take
- * no bandwidth and are never damaged, as only the messages of members have a {@link FrameCodec}.
+ * bandwidth, but are never damaged, as only the messages of members have a {@link FrameCodec}.
  *
  * @param <T> what it is answered
  */
@@ -24,9 +30,19 @@ final class ClientCall<T> extends SimCall {
      *
      * @param what for people
      * @param isRepeatable whether a copy of the request may come to the member
+     * @param payloadBytes the size of its command or query
      * @param asking how a member is asked
      */
-    record Question<T>(String what, boolean isRepeatable, Function<SimTransport, Mono<T>> asking) {}
+    record Question<T>(String what, boolean isRepeatable, int payloadBytes, Function<SimTransport, Mono<T>> asking) {
+
+        Question(String what, boolean isRepeatable, Function<SimTransport, Mono<T>> asking) {
+            this(what, isRepeatable, 0, asking);
+        }
+
+        Question<T> carrying(Bytes payload) {
+            return new Question<>(what, isRepeatable, payload.length(), asking);
+        }
+    }
 
     ClientCall(SimNetwork network, NodeId client, NodeId member, Question<T> question, MonoSink<T> sink) {
         super(network, client, member, network.packets());
@@ -42,7 +58,7 @@ final class ClientCall<T> extends SimCall {
 
     @Override
     int byteCount() {
-        return MessageContent.HEADER_BYTES;
+        return MessageContent.HEADER_BYTES + question.payloadBytes();
     }
 
     @Override
@@ -62,10 +78,30 @@ final class ClientCall<T> extends SimCall {
     }
 
     private Reply reply(Object what, Runnable arrival) {
-        return new Reply(MessageContent.HEADER_BYTES, () -> {
+        return new Reply(MessageContent.HEADER_BYTES + payloadBytes(what), () -> {
             network.note(to(), from(), what, Fingerprint.of(what.toString()));
             arrival.run();
         });
+    }
+
+    /** The size of the results, the change or the part of a backup in an answer. */
+    private static int payloadBytes(@Nullable Object answer) {
+        if (answer instanceof SimBatch.Answer batch) {
+            return batch.payloadBytes();
+        }
+        if (answer instanceof TopicEvent<?> event) {
+            return payloadBytes(event.change());
+        }
+        if (answer instanceof Change<?> change) {
+            return payloadBytes(change.value());
+        }
+        if (answer instanceof Optional<?> element) {
+            return payloadBytes(element.orElse(null));
+        }
+        if (answer instanceof Tuple2<?, ?> localRead) {
+            return payloadBytes(localRead.getT1());
+        }
+        return answer instanceof Bytes bytes ? bytes.length() : 0;
     }
 
     /** One member does not lead or is going: another one may do better, so it is worth another try. */

@@ -38,22 +38,22 @@ final class LegacyClientGateway implements ClientGateway {
 
     @Override
     public Mono<Long> openSession() {
-        return ask("session", ClientGateway::openSession);
+        return ask("session", Bytes.empty(), ClientGateway::openSession);
     }
 
     @Override
     public Mono<Bytes> submit(@Nullable Ticket ticket, Bytes command) {
-        return ask("submit " + ticket, gateway -> gateway.submit(ticket, command));
+        return ask("submit " + ticket, command, gateway -> gateway.submit(ticket, command));
     }
 
     @Override
     public Mono<Bytes> read(Bytes query, ReadMode mode) {
-        return query("read", gateway -> gateway.read(query, mode));
+        return query("read", query, gateway -> gateway.read(query, mode));
     }
 
     @Override
     public Mono<CommandVersions> commandVersions() {
-        return query("versions", ClientGateway::commandVersions);
+        return query("versions", Bytes.empty(), ClientGateway::commandVersions);
     }
 
     @Override
@@ -81,14 +81,16 @@ final class LegacyClientGateway implements ClientGateway {
         return listen("leaders", ClientGateway::leaders);
     }
 
-    private <T> Mono<T> query(String what, Function<ClientGateway, Mono<T>> asking) {
-        return ask(what, asking).onErrorMap(OutcomeUnknown.class, LegacyClientGateway::unanswered);
+    private <T> Mono<T> query(String what, Bytes payload, Function<ClientGateway, Mono<T>> asking) {
+        return ask(what, payload, asking).onErrorMap(OutcomeUnknown.class, LegacyClientGateway::unanswered);
     }
 
-    private <T> Mono<T> ask(String what, Function<ClientGateway, Mono<T>> asking) {
+    private <T> Mono<T> ask(String what, Bytes payload, Function<ClientGateway, Mono<T>> asking) {
         return Mono.defer(() -> {
             NodeId chosen = links.choose();
-            return links.call(chosen, new Question<>(what, true, server -> asking.apply(server.clients())))
+            return links.call(
+                            chosen,
+                            new Question<>(what, true, payload.length(), server -> asking.apply(server.clients())))
                     .timeout(SILENCE, Mono.error(() -> new OutcomeUnknown(chosen + " did not answer", null)), world)
                     .doOnError(failure -> links.passOver(chosen, failure));
         });

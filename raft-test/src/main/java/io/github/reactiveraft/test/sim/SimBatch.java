@@ -20,6 +20,14 @@ final class SimBatch {
     /** The outcomes of all items, as the client sees them. */
     record Answer(List<BatchOutcome> outcomes) {
 
+        int payloadBytes() {
+            return outcomes.stream()
+                    .mapToInt(outcome -> outcome instanceof BatchOutcome.Done done
+                            ? done.result().length()
+                            : 0)
+                    .sum();
+        }
+
         List<RaftException> failures() {
             return outcomes.stream()
                     .filter(BatchOutcome.Failed.class::isInstance)

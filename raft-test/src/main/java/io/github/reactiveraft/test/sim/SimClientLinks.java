@@ -183,6 +183,13 @@ final class SimClientLinks implements ClusterBinding.Nodes {
         return members.contains(node);
     }
 
+    /** Whether the bandwidth to or from any node is limited. */
+    boolean isNarrow() {
+        return members.stream()
+                .anyMatch(node ->
+                        linkTo(node).isNarrow() || network.link(node, client).isNarrow());
+    }
+
     SimLink linkTo(NodeId node) {
         return network.link(client, node);
     }

@@ -94,16 +94,17 @@ final class SimGateway implements ClientGateway, MemberReport.Source {
 
     @Override
     public Mono<Long> openSession() {
-        return command("session", ClientGateway::openSession);
+        return command("session", Bytes.empty(), ClientGateway::openSession);
     }
 
     @Override
     public Mono<Bytes> submit(@Nullable Ticket ticket, Bytes command) {
         String what = "submit " + ticket + " " + Fingerprint.of(command.buffer());
         return afterWatches(Mono.defer(() -> {
-            SimBatch batch = ticket == null ? null : batchFor(commands, ticket.sequence(), all -> execute(what, all));
+            SimBatch batch =
+                    ticket == null ? null : batchFor(commands, ticket.sequence(), all -> execute(what, command, all));
             if (batch == null) {
-                return execute(what, gateway -> gateway.submit(ticket, command));
+                return execute(what, command, gateway -> gateway.submit(ticket, command));
             }
             commands = batch;
             return batch.add(new BatchItem(ticket, command));
@@ -121,10 +122,13 @@ final class SimGateway implements ClientGateway, MemberReport.Source {
     }
 
     /** Asks for commands to be executed. Their index travels with the answer. */
-    private <T> Mono<T> execute(String what, Function<ClientGateway, Mono<T>> asking) {
+    private <T> Mono<T> execute(String what, Bytes payload, Function<ClientGateway, Mono<T>> asking) {
         long before = pin.acknowledgedIndex();
         AtomicLong index = new AtomicLong();
-        return command(what, gateway -> asking.apply(gateway).doOnNext(done -> index.set(gateway.acknowledgedIndex())))
+        return command(
+                        what,
+                        payload,
+                        gateway -> asking.apply(gateway).doOnNext(done -> index.set(gateway.acknowledgedIndex())))
                 .doOnNext(done -> pin.acknowledged(before, index.get()));
     }
 
@@ -137,9 +141,9 @@ final class SimGateway implements ClientGateway, MemberReport.Source {
     }
 
     private Mono<Bytes> linearizableRead(Bytes query) {
-        SimBatch batch = batchFor(reads, ++readCount, all -> ask("read", all));
+        SimBatch batch = batchFor(reads, ++readCount, all -> read("read", query, all));
         if (batch == null) {
-            return ask("read", gateway -> gateway.read(query, ReadMode.LINEARIZABLE));
+            return read("read", query, gateway -> gateway.read(query, ReadMode.LINEARIZABLE));
         }
         reads = batch;
         return batch.add(new BatchItem(null, query));
@@ -147,13 +151,13 @@ final class SimGateway implements ClientGateway, MemberReport.Source {
 
     /**
      * A node takes batches on a path of their own. So a request joins a batch that is on its way, and otherwise every
-     * other request starts one. Null if it goes alone.
+     * other request starts one. Null if it goes alone. On a narrow link none joins, because it would travel for free.
      */
     private @Nullable SimBatch batchFor(
             @Nullable SimBatch last,
             long number,
             Function<Function<ClientGateway, Mono<SimBatch.Answer>>, Mono<SimBatch.Answer>> network) {
-        if (last != null && last.isOpen()) {
+        if (last != null && last.isOpen() && !links.isNarrow()) {
             return last;
         }
         return number % 2 == 0 ? new SimBatch(network) : null;
@@ -164,7 +168,7 @@ final class SimGateway implements ClientGateway, MemberReport.Source {
         return Mono.defer(() -> {
             links.bind(token);
             long least = token.index();
-            return ask("local read from " + least, gateway -> {
+            return read("local read from " + least, query, gateway -> {
                         ReadToken there = ReadToken.at(least);
                         return gateway.read(query, ReadMode.local(there)).map(data -> Tuples.of(data, there.index()));
                     })
@@ -307,8 +311,20 @@ final class SimGateway implements ClientGateway, MemberReport.Source {
     }
 
     /** A real client does not send a command again while its connection lives, however long the answer takes. */
-    private <T> Mono<T> command(String what, Function<ClientGateway, Mono<T>> asking) {
-        return ask(what, null, (node, question) -> links.callPatiently(node, question, SILENCE, world), asking);
+    private <T> Mono<T> command(String what, Bytes payload, Function<ClientGateway, Mono<T>> asking) {
+        return ask(what, null, (node, question) -> patiently(node, question.carrying(payload)), asking);
+    }
+
+    /** On a narrow link, a query or its answer may rightly take longer than a question without an answer. */
+    private <T> Mono<T> read(String what, Bytes query, Function<ClientGateway, Mono<T>> asking) {
+        Calling<T> calling = (node, question) -> links.isNarrow()
+                ? patiently(node, question.carrying(query))
+                : links.call(node, question.carrying(query)).timeout(SILENCE, world);
+        return ask(what, null, calling, asking);
+    }
+
+    private <T> Mono<T> patiently(NodeId node, Question<T> question) {
+        return links.callPatiently(node, question, SILENCE, world);
     }
 
     private <T> Calling<T> within(Duration timeout) {

@@ -12,9 +12,11 @@ import io.github.reactiveraft.api.spi.RaftTransport;
 import io.github.reactiveraft.test.sim.check.Fingerprint;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
@@ -134,6 +136,26 @@ public final class SimNetwork {
         return nodes;
     }
 
+    /** The names of the remote clients that have been created so far, in alphabetical order. */
+    public List<NodeId> clients() {
+        return links.keySet().stream().filter(name -> !nodes.contains(name)).toList();
+    }
+
+    /**
+     * The links of a remote client: those to the nodes that it knows, and those back.
+     *
+     * @throws IllegalArgumentException if no client of this name has been created
+     */
+    public List<SimLink> linksOf(NodeId client) {
+        if (!clients().contains(client)) {
+            throw new IllegalArgumentException(
+                    "There is no client " + client + ", only " + clients() + ": create a client before you disturb it");
+        }
+        return links.getOrDefault(client, Collections.emptySortedMap()).keySet().stream()
+                .flatMap(node -> Stream.of(link(client, node), link(node, client)))
+                .toList();
+    }
+
     /** Repairs or cuts the link from one node to another. The opposite direction stays as it is. */
     public void link(NodeId from, NodeId to, boolean isConnected) {
         link(from, to).setConnected(isConnected);
@@ -190,7 +212,7 @@ public final class SimNetwork {
     }
 
     /**
-     * The link from one node to another.
+     * The link from one node to another, or between a remote client and a node that it knows.
      *
      * @throws IllegalArgumentException if there is none
      */
