@@ -6,7 +6,7 @@ import io.github.reactiveraft.api.spi.ClientGateway;
 import io.github.reactiveraft.transport.rsocket.internal.connection.Connector;
 import io.github.reactiveraft.transport.rsocket.internal.connection.Endpoint;
 import io.github.reactiveraft.transport.rsocket.internal.connection.EventLoops;
-import io.github.reactiveraft.transport.rsocket.internal.connection.MonotonicClock;
+import io.github.reactiveraft.transport.rsocket.internal.connection.HostResolver;
 import io.github.reactiveraft.transport.rsocket.internal.connection.OpenChannels;
 import io.github.reactiveraft.transport.rsocket.internal.connection.PeakWarmUp;
 import io.github.reactiveraft.transport.rsocket.internal.connection.PeerLink;
@@ -17,11 +17,14 @@ import io.netty.channel.ChannelOption;
 import io.rsocket.Payload;
 import io.rsocket.RSocket;
 import io.rsocket.RSocketErrorException;
+import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import reactor.core.Disposable;
@@ -54,8 +57,9 @@ public final class ClientConnections {
     /** Null unless the client belongs to a host. */
     private final @Nullable SameClusterCheck hostCheck;
 
-    private final EventLoops loops = EventLoops.shared();
-    private final PeakWarmUp warmUp = new PeakWarmUp(loops.scheduler(), true);
+    private final EventLoops loops;
+    private final Function<String, Mono<List<InetAddress>>> lookup;
+    private final PeakWarmUp warmUp;
     private final OpenChannels channels = new OpenChannels();
     private final Map<Endpoint, PeerLink> links = new ConcurrentHashMap<>();
     private final AtomicInteger busyGroupCount = new AtomicInteger();
@@ -70,20 +74,40 @@ public final class ClientConnections {
     private volatile boolean isServed;
     private volatile boolean isClosed;
 
+    /** What a client gets from the process that it runs in. */
+    private record Environment(EventLoops loops, StartQueue starts, Function<String, Mono<List<InetAddress>>> lookup) {
+
+        static Environment shared() {
+            return new Environment(EventLoops.shared(), StartQueue.SHARED, HostResolver::addressesOf);
+        }
+    }
+
     private ClientConnections(
-            ClientSettings settings, @Nullable TlsDialer dialer, @Nullable SameClusterCheck hostCheck) {
+            ClientSettings settings,
+            @Nullable TlsDialer dialer,
+            @Nullable SameClusterCheck hostCheck,
+            Environment environment) {
         this.settings = settings;
+        this.loops = environment.loops();
+        this.lookup = environment.lookup();
+        this.warmUp = new PeakWarmUp(loops.scheduler(), true);
         this.dialer = dialer;
         this.hostCheck = hostCheck;
         UnaryOperator<TcpClient> tcp = dialer == null ? settings.tcp() : this::withTcpTimeout;
         this.connector = new Connector(loops, channels, tcp, PAYLOAD_BYTES, FRAGMENT_BYTES);
-        this.admission = StartQueue.SHARED.admission(settings.seeds(), started.asMono(), earlyEnds(), timers());
+        this.admission = environment.starts().admission(settings.seeds(), started.asMono(), earlyEnds(), timers());
         this.subscription = leaveWaitingRooms().subscribe();
     }
 
     /** Plain connections if the dialer is null. Its watch is closed with them. */
     public static ClientConnections of(ClientSettings settings, @Nullable TlsDialer dialer) {
-        return new ClientConnections(settings, dialer, null);
+        return new ClientConnections(settings, dialer, null, Environment.shared());
+    }
+
+    /** Plain connections on these loops, for a client that shares nothing with others and looks up no seed's name. */
+    public static ClientConnections isolated(ClientSettings settings, EventLoops loops) {
+        return new ClientConnections(
+                settings, null, null, new Environment(loops, new StartQueue(), host -> Mono.empty()));
     }
 
     /** For a host as a client of the others. The dialer belongs to its transport. */
@@ -91,11 +115,16 @@ public final class ClientConnections {
         return new ClientConnections(
                 settings,
                 dialer,
-                new SameClusterCheck(catalog, ClientRequest.prefix(settings.cluster(), HostAdmin.CATALOG_GROUP)));
+                new SameClusterCheck(catalog, ClientRequest.prefix(settings.cluster(), HostAdmin.CATALOG_GROUP)),
+                Environment.shared());
     }
 
     Scheduler timers() {
         return loops.scheduler();
+    }
+
+    Mono<List<InetAddress>> addressesOf(String host) {
+        return lookup.apply(host);
     }
 
     /** The number of groups that have commands in flight, which their {@link RequestBatcher}s keep. */
@@ -141,7 +170,7 @@ public final class ClientConnections {
     /** A client that may hold locks must not be waiting at the leader, nor at the next one. */
     private Mono<Void> leaveWaitingRooms() {
         return served.asMono()
-                .thenMany(Flux.defer(() -> Flux.fromIterable(Map.copyOf(links).entrySet())))
+                .thenMany(Flux.defer(() -> Flux.fromIterable(List.copyOf(links.entrySet()))))
                 .filter(link -> link.getValue().awaitsFirstAnswer())
                 .flatMap(link -> askForAnyAnswer(link.getValue().connection())
                         .takeUntilOther(Mono.delay(LONGEST_WAIT_WHEN_SERVED, timers()))
@@ -239,7 +268,7 @@ public final class ClientConnections {
                 LONGEST_CONNECT,
                 settings.backoff(),
                 // Clients that have lost a node together must not come back in step.
-                MonotonicClock.nanos());
+                timers().now(TimeUnit.NANOSECONDS));
     }
 
     Mono<Void> close() {

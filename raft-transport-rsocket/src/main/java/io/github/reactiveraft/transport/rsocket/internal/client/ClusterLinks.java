@@ -72,6 +72,11 @@ public final class ClusterLinks {
         this.subscription = Flux.merge(listen(), surveyWithoutLeader()).subscribe();
     }
 
+    /** Links over these connections, which are closed with them. */
+    public static ClusterLinks over(ClientSettings settings, ClientConnections connections) {
+        return new ClusterLinks(settings, connections, false, connections::addressesOf);
+    }
+
     private Mono<Void> listen() {
         return binding.settled()
                 // Each request of a pinned client gets this refusal, and its cluster may still come.

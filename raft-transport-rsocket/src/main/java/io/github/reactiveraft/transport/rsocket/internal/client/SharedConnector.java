@@ -7,7 +7,6 @@ import io.github.reactiveraft.api.host.HostAdmin;
 import io.github.reactiveraft.api.session.ClientBounds;
 import io.github.reactiveraft.api.session.ClientBudget;
 import io.github.reactiveraft.api.spi.GroupConnector;
-import io.github.reactiveraft.transport.rsocket.internal.connection.HostResolver;
 import io.github.reactiveraft.transport.rsocket.internal.wire.ClientRequest;
 import java.util.List;
 import java.util.Map;
@@ -19,9 +18,13 @@ import reactor.core.scheduler.Scheduler;
 public final class SharedConnector implements GroupConnector {
     private final ClientSettings settings;
     private final ClientConnections connections;
-    private final Map<ClusterLinks, RaftClient<?, ?, ?>> open = new ConcurrentHashMap<>();
+
+    /** By their numbers, so that the order in which they are closed is the same in every run. */
+    private final Map<Long, RaftClient<?, ?, ?>> open = new ConcurrentHashMap<>();
+
     private final ClientBudget budget;
     private final Mono<Void> close;
+    private long clientCount;
     private boolean isClosed;
 
     public SharedConnector(ClientSettings settings, ClientConnections connections) {
@@ -48,9 +51,10 @@ public final class SharedConnector implements GroupConnector {
                 ? ClientBounds.defaults().withPatience(settings.bounds().patience())
                 : settings.bounds();
         ClusterLinks links =
-                new ClusterLinks(settings.withGroup(group).with(bounds), connections, true, HostResolver::addressesOf);
-        RaftClient<C, Q, R> client = links.client(codecs, budget, () -> open.remove(links));
-        open.put(links, client);
+                new ClusterLinks(settings.withGroup(group).with(bounds), connections, true, connections::addressesOf);
+        long number = ++clientCount;
+        RaftClient<C, Q, R> client = links.client(codecs, budget, () -> open.remove(number));
+        open.put(number, client);
         return client;
     }
 

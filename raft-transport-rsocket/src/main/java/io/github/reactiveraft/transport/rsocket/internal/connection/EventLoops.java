@@ -4,6 +4,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import java.time.Duration;
+import java.util.function.Function;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
 import reactor.netty.resources.LoopResources;
@@ -26,13 +27,18 @@ public final class EventLoops {
     }
 
     private EventLoops(LoopResources own) {
-        this(own, own.onClient(true).next(), Mono.defer(() -> own.disposeLater(Duration.ZERO, SHUTDOWN_TIMEOUT)));
+        this(
+                own,
+                own.onClient(true).next(),
+                EventLoopScheduler::new,
+                Mono.defer(() -> own.disposeLater(Duration.ZERO, SHUTDOWN_TIMEOUT)));
     }
 
-    private EventLoops(LoopResources resources, EventLoop first, Mono<Void> disposeLater) {
+    private EventLoops(
+            LoopResources resources, EventLoop first, Function<EventLoop, Scheduler> timers, Mono<Void> disposeLater) {
         this.resources = resources;
         this.first = first;
-        this.scheduler = new EventLoopScheduler(first);
+        this.scheduler = timers.apply(first);
         this.disposeLater = disposeLater;
     }
 
@@ -44,8 +50,18 @@ public final class EventLoops {
         return LibraryVersions.linked(() -> {
             LoopResources shared = TcpResources.get();
             EventLoop loop = shared.onClient(true).next();
-            return new EventLoops(new SingleLoop(shared, loop), loop, Mono.empty());
+            return new EventLoops(new SingleLoop(shared, loop), loop, EventLoopScheduler::new, Mono.empty());
         });
+    }
+
+    /**
+     * Uses a loop that belongs to the caller, such as one in virtual time.
+     *
+     * @param resources has the loop, and creates the channels
+     * @param timers runs tasks on the same thread, and has its clock
+     */
+    public static EventLoops of(LoopResources resources, Scheduler timers) {
+        return new EventLoops(resources, resources.onClient(true).next(), loop -> timers, Mono.empty());
     }
 
     private record SingleLoop(LoopResources shared, EventLoop loop) implements LoopResources {

@@ -16,6 +16,7 @@ import io.rsocket.frame.FrameType;
 import io.rsocket.frame.SetupFrameCodec;
 import java.net.SocketAddress;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -97,7 +98,13 @@ public final class FrameConnection implements DuplexConnection {
 
     /** A connection that the other side opened, to send requests. */
     public static FrameConnection accepted(Connection connection, int payloadBytes, MemoryBudget budget) {
-        RequestAdmission admission = new RequestAdmission(budget, maxPartialBytes(payloadBytes), MonotonicClock::nanos);
+        return accepted(connection, payloadBytes, budget, MonotonicClock::nanos);
+    }
+
+    /** Likewise, with the clock that tells when a request has stalled. */
+    public static FrameConnection accepted(
+            Connection connection, int payloadBytes, MemoryBudget budget, LongSupplier nanos) {
+        RequestAdmission admission = new RequestAdmission(budget, maxPartialBytes(payloadBytes), nanos);
         return new FrameConnection(connection, payloadBytes, budget, admission);
     }
 

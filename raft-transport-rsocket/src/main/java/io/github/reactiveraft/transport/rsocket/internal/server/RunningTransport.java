@@ -3,39 +3,22 @@ package io.github.reactiveraft.transport.rsocket.internal.server;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.spi.ClientGateway;
-import io.github.reactiveraft.api.spi.HostHandler;
 import io.github.reactiveraft.api.spi.LocalNode;
 import io.github.reactiveraft.api.spi.RaftPeer;
 import io.github.reactiveraft.api.spi.RequestHandler;
-import io.github.reactiveraft.transport.rsocket.Authorizer;
-import io.github.reactiveraft.transport.rsocket.compat.LegacyCaller;
 import io.github.reactiveraft.transport.rsocket.internal.connection.Connector;
-import io.github.reactiveraft.transport.rsocket.internal.connection.DeadConnectionHandler;
 import io.github.reactiveraft.transport.rsocket.internal.connection.Endpoint;
 import io.github.reactiveraft.transport.rsocket.internal.connection.EventLoops;
-import io.github.reactiveraft.transport.rsocket.internal.connection.FrameConnection;
 import io.github.reactiveraft.transport.rsocket.internal.connection.LibraryVersions;
-import io.github.reactiveraft.transport.rsocket.internal.connection.MemoryBudget;
+import io.github.reactiveraft.transport.rsocket.internal.connection.MonotonicClock;
 import io.github.reactiveraft.transport.rsocket.internal.connection.OpenChannels;
 import io.github.reactiveraft.transport.rsocket.internal.connection.PeakWarmUp;
 import io.github.reactiveraft.transport.rsocket.internal.connection.PeerLink;
 import io.github.reactiveraft.transport.rsocket.internal.tls.ConnectionAuthorizer;
 import io.github.reactiveraft.transport.rsocket.internal.tls.KeySource;
-import io.github.reactiveraft.transport.rsocket.internal.tls.Permissions;
 import io.github.reactiveraft.transport.rsocket.internal.tls.TlsDialer;
-import io.github.reactiveraft.transport.rsocket.internal.wire.ClientErrors;
-import io.github.reactiveraft.transport.rsocket.internal.wire.ClientRequest;
 import io.github.reactiveraft.transport.rsocket.internal.wire.WireFormat;
-import io.netty.channel.Channel;
 import io.netty.channel.ChannelOption;
-import io.rsocket.ConnectionSetupPayload;
-import io.rsocket.RSocket;
-import io.rsocket.SocketAcceptor;
-import io.rsocket.core.RSocketServer;
-import io.rsocket.exceptions.RejectedSetupException;
-import io.rsocket.frame.decoder.PayloadDecoder;
-import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -53,16 +36,9 @@ public final class RunningTransport {
     /** The metadata type in a member's setup frame distinguishes it from a client; members send no metadata. */
     public static final String MEMBER_MIME = WireFormat.MEMBER_MIME;
 
-    private static final List<String> SETUP_MIMES = List.of(ClientRequest.SETUP_MIME, MEMBER_MIME, LegacyCaller.MIME);
-
-    /** RSocket would measure this on a global scheduler, so the connection has a timeout of its own. */
-    private static final Duration NEVER = Duration.ofDays(36_500);
-
     private final TransportSettings settings;
     private final LocalNode local;
     private final RequestHandler handler;
-    private final RefusalLog refusals;
-    private final int payloadBytes;
     private final boolean warmsUp;
     private final EventLoops loops;
     private final Connector connector;
@@ -71,7 +47,7 @@ public final class RunningTransport {
 
     private final OpenChannels channels = new OpenChannels();
     private final AcceptedConnections acceptedConnections;
-    private final MemoryBudget budget;
+    private final ConnectionAcceptor acceptor;
     private final Map<NodeId, RSocketPeer> peers = new ConcurrentHashMap<>();
     private final AtomicReference<@Nullable DisposableServer> listener = new AtomicReference<>();
     private final Sinks.Empty<Void> stopping = Sinks.empty();
@@ -84,16 +60,15 @@ public final class RunningTransport {
         this.settings = settings;
         this.local = local;
         this.handler = handler;
-        this.refusals = new RefusalLog(local.self().node().value());
-        this.payloadBytes = WireFormat.PAYLOAD_BYTES;
         this.loops = loops;
         KeySource tls = settings.security().tls();
         this.connectionAuthorizer = tls == null ? null : new ConnectionAuthorizer(tls, settings.security(), local);
         this.acceptedConnections =
                 new AcceptedConnections(settings.serverLimits().connections());
-        this.budget = settings.serverLimits().budget();
-        this.connector =
-                new Connector(loops, channels, settings.client(), payloadBytes, WireFormat.fragmentBytes(local));
+        this.acceptor = new ConnectionAcceptor(
+                local, handler, this::addressOf, settings.serverLimits().budget(), MonotonicClock::nanos);
+        this.connector = new Connector(
+                loops, channels, settings.client(), WireFormat.PAYLOAD_BYTES, WireFormat.fragmentBytes(local));
     }
 
     /** Starts to listen; if that fails, closes everything and says why. */
@@ -125,71 +100,11 @@ public final class RunningTransport {
                         }
                     });
                 });
-        return tcp.doOnConnection(connection -> connection.addHandlerLast(DeadConnectionHandler.forAccepted()))
-                .doOnConnection(connection -> accept(
-                                connection.channel(), FrameConnection.accepted(connection, payloadBytes, budget))
-                        .then(Mono.<Void>never())
-                        .subscribe(connection.disposeSubscriber()))
+        return tcp.doOnConnection(connection -> acceptor.accept(
+                        connection, connectionAuthorizer, () -> acceptedConnections.markMember(connection.channel())))
                 .doOnBound(bound -> bound.channel().pipeline().addFirst(acceptedConnections.acceptFailureHandler()))
                 .bind()
                 .cast(DisposableServer.class);
-    }
-
-    private Mono<Void> accept(Channel channel, FrameConnection connection) {
-        SocketAcceptor acceptor = (setup, sender) -> admit(channel, connection, setup);
-        return RSocketServer.create(acceptor)
-                .payloadDecoder(PayloadDecoder.ZERO_COPY)
-                .maxInboundPayloadSize(payloadBytes)
-                .fragment(WireFormat.fragmentBytes(local))
-                .maxTimeToFirstFrame(NEVER)
-                .asConnectionAcceptor(FrameConnection.frameBytes(payloadBytes))
-                .apply(connection)
-                // RSocket sends the refusal, and closes the connection after that.
-                .onErrorComplete(RejectedSetupException.class);
-    }
-
-    private Mono<RSocket> admit(Channel channel, FrameConnection connection, ConnectionSetupPayload setup) {
-        if (!SETUP_MIMES.contains(setup.metadataMimeType()) && !isHostAsClient(setup)) {
-            return Mono.error(new RejectedSetupException(LegacyCaller.advice()));
-        }
-        return connectionAuthorizer == null
-                ? Mono.just(responder(channel, connection, setup))
-                : connectionAuthorizer.admit(channel, () -> responder(channel, connection, setup));
-    }
-
-    private boolean isHostAsClient(ConnectionSetupPayload setup) {
-        return handler instanceof HostHandler && ClientRequest.HOST_SETUP_MIME.equals(setup.metadataMimeType());
-    }
-
-    private RSocket clientResponder(
-            FrameConnection connection, ConnectionSetupPayload setup, Permissions<Authorizer.Request> permissions) {
-        connection.wantsReasons(ClientErrors.WITH_REASONS.equals(setup.getDataUtf8()));
-        return handler instanceof HostHandler host
-                ? new ClientGroupRouter(local, host, this::addressOf, connection, permissions)
-                : new ClientRequestHandler(local, handler.clients(), this::addressOf, connection, permissions);
-    }
-
-    private RSocket responder(Channel channel, FrameConnection connection, ConnectionSetupPayload setup) {
-
-        if (ClientRequest.SETUP_MIME.equals(setup.metadataMimeType())) {
-            Permissions<Authorizer.Request> permissions =
-                    connectionAuthorizer == null ? Permissions.all() : connectionAuthorizer.client(channel, setup);
-            return clientResponder(connection, setup, permissions);
-        }
-        Permissions<NodeId> permissions =
-                connectionAuthorizer == null ? Permissions.all() : connectionAuthorizer.member(channel);
-        if (isHostAsClient(setup)) {
-            acceptedConnections.markMember(channel);
-            return clientResponder(connection, setup, Permissions.all());
-        }
-        MemberRequestHandler members = new MemberRequestHandler(local, handler, refusals, connection, permissions);
-        connection.onClose().subscribe(none -> {}, failure -> {}, members::disconnected);
-        acceptedConnections.markMember(channel);
-        connection.refuseWith(members::refusal);
-        connection.servesMember();
-        return MEMBER_MIME.equals(setup.metadataMimeType())
-                ? members.withCaller(true)
-                : new LegacyCaller(members.withCaller(false));
     }
 
     @Nullable
