@@ -365,6 +365,11 @@ public final class SimCluster<C, Q, R> extends SimMachines implements AutoClosea
         return SimGateway.client(codecs, links, timers, ClientBounds.defaults().withPatience(timeout));
     }
 
+    /** The codecs of a new state machine, for a client. */
+    public Codecs<C, Q, R> codecs() {
+        return machines.get();
+    }
+
     /** The log index of the last command that any member has applied; 0 if there is none. */
     public long lastCommandIndex() {
         return group.lastCommandIndex();

@@ -82,6 +82,11 @@ public final class SimNetwork {
         }
     }
 
+    /** Gives a client links to all nodes, over which it can open {@link SimSocket}s. */
+    public void addClient(NodeId client) {
+        join(client, nodes);
+    }
+
     /** A transport for one process of a node. It stops when the process dies. */
     public RaftTransport transport(SimProcess process, NodeId node) {
         return new SimTransport(this, process, node);
@@ -131,8 +136,8 @@ public final class SimNetwork {
         return groupObservers.getOrDefault(group, NOBODY);
     }
 
-    /** Without the clients. */
-    List<NodeId> nodes() {
+    /** The names of the nodes, without the clients. */
+    public List<NodeId> nodes() {
         return nodes;
     }
 
@@ -233,12 +238,16 @@ public final class SimNetwork {
 
     /**
      * Resets the connection from one node to another, if there is one. All calls on it fail within 0.1 s, whether they
-     * arrived or not. The next call after that opens a new connection.
+     * arrived or not. The next call after that opens a new connection. Of a client, this resets the {@link SimSocket}s.
      */
     public void reset(NodeId from, NodeId to) {
         SimTransport server = servers.get(from);
         if (server != null) {
             server.reset(to);
+        }
+        SimTransport callee = servers.get(to);
+        if (callee != null) {
+            callee.resetSocketsOf(from);
         }
     }
 
@@ -252,7 +261,8 @@ public final class SimNetwork {
         return faults.counts();
     }
 
-    Simulation simulation() {
+    /** The simulation that this network belongs to. */
+    public Simulation simulation() {
         return simulation;
     }
 

@@ -24,6 +24,7 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Scheduler;
 
 /** A process' end of the simulated network. */
 final class SimTransport implements HostTransport {
@@ -38,6 +39,7 @@ final class SimTransport implements HostTransport {
     private final Set<PeerCall> made = new LinkedHashSet<>();
     private final Set<SimCall> served = new LinkedHashSet<>();
     private final Set<SimConnection> accepted = new LinkedHashSet<>();
+    private final Set<SimSocket> sockets = new LinkedHashSet<>();
 
     private @Nullable LocalNode local;
     private @Nullable RequestHandler handler;
@@ -227,6 +229,18 @@ final class SimTransport implements HostTransport {
         accepted.remove(connection);
     }
 
+    /** Takes the node's end of a client's connection, and returns what a server needs to know of this process. */
+    SimSocket.Server onAccepted(SimSocket socket) {
+        sockets.removeIf(SimSocket::isEnded);
+        sockets.add(socket);
+        return new SocketServer(this, local(), Objects.requireNonNull(handler, "not started"));
+    }
+
+    /** Breaks the connections that a client has opened to this process. */
+    void resetSocketsOf(NodeId client) {
+        sockets.stream().filter(socket -> socket.client().equals(client)).forEach(SimSocket::reset);
+    }
+
     /** Stopped or killed: who waits for an answer from here will get none, nor will anybody here. */
     private void close() {
         if (isStopped) {
@@ -236,11 +250,30 @@ final class SimTransport implements HostTransport {
         network.close(node, this);
         List.copyOf(served).forEach(SimCall::onCalleeGone);
         List.copyOf(accepted).forEach(SimConnection::onCalleeGone);
+        List.copyOf(sockets).forEach(SimSocket::close);
         peers.values().forEach(Peer::close);
         List.copyOf(made).forEach(call -> call.fail(node + " is stopped", true));
     }
 
     private record OwnRoute(LocalNode local, RequestHandler handler) implements HostHandler.Route {}
+
+    private record SocketServer(SimTransport transport, LocalNode local, RequestHandler handler)
+            implements SimSocket.Server {
+        @Override
+        public String addressOf(NodeId node) {
+            return transport.addressOf(node);
+        }
+
+        @Override
+        public Scheduler loop() {
+            return transport.process.loop();
+        }
+
+        @Override
+        public void onKill(Runnable listener) {
+            transport.process.onKill(listener);
+        }
+    }
 
     private record ReplicaPeer(SimTransport host, LocalNode replica, NodeId id) implements RaftPeer {
         @Override

@@ -41,6 +41,7 @@ class PackagesTest {
     private static final String TEST_KIT = PROJECT + ".test..";
 
     private static final String TEST_KIT_WIRE = PROJECT + ".test.wire..";
+    private static final String TEST_KIT_REMOTE = PROJECT + ".test.remote..";
     private static final String TEST_KIT_CLI = PROJECT + ".test.cli..";
 
     private static final String JSPECIFY = "org.jspecify..";
@@ -160,11 +161,11 @@ class PackagesTest {
             .allowEmptyShould(true);
 
     @ArchTest
-    static final ArchRule testKitKnowsTransportsInOnePlace = noClasses()
+    static final ArchRule testKitKnowsTransportsOnlyWhereItRunsThem = noClasses()
             .that()
             .resideInAPackage(TEST_KIT)
             .and()
-            .resideOutsideOfPackage(TEST_KIT_WIRE)
+            .resideOutsideOfPackages(TEST_KIT_WIRE, TEST_KIT_REMOTE)
             .should()
             .dependOnClassesThat()
             .resideInAPackage(TRANSPORT)
@@ -182,10 +183,11 @@ class PackagesTest {
             .because("the simulations are also run by tests")
             .allowEmptyShould(true);
 
+    /** The simulator gives the transport channels and event loops in virtual time. */
     @ArchTest
     static final ArchRule onlyTheTransportNamesTheNetwork = noClasses()
             .that()
-            .resideOutsideOfPackage(TRANSPORT)
+            .resideOutsideOfPackages(TRANSPORT, TEST_KIT_REMOTE)
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("io.netty..", "io.rsocket..", "reactor.netty..");
