@@ -289,7 +289,7 @@ public final class HostServer {
         NodeSchedulers lent = setup.node.schedulers;
         HostThreads threads = lent == null
                 ? HostThreads.own(settings.node(), setup.loopCount, setup.blockingCount)
-                : HostThreads.lent(lent.loop(), lent.io());
+                : HostThreads.lent(lent.loop(), lent.io(), setup.node.time, setup.blockingCount);
         Path directory = setup.directory;
         HostStorage storage = directory == null
                 ? Objects.requireNonNull(setup.storage)

@@ -12,11 +12,16 @@ import org.jspecify.annotations.Nullable;
 public final class ClientSessions {
 
     private final List<OpenSession> all = new ArrayList<>();
+    private final int window;
     private volatile @Nullable OpenSession current;
+
+    public ClientSessions(Tuning tuning) {
+        window = tuning.intOf(Limit.SESSION_WINDOW);
+    }
 
     /** The cluster has opened a session with this number. */
     public synchronized void onOpened(long id) {
-        OpenSession session = new OpenSession(id);
+        OpenSession session = new OpenSession(id, window);
         all.add(session);
         current = session;
     }

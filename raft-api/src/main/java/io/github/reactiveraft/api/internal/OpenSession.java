@@ -13,6 +13,7 @@ final class OpenSession {
     private static final int WORDS = (Ticket.MAX_LAG + 1) / Long.SIZE;
 
     private final long id;
+    private final int window;
 
     /** A bit for each ticket since the oldest that is needed: whether it is released. Places are used again. */
     private final long[] released = new long[WORDS];
@@ -25,7 +26,8 @@ final class OpenSession {
 
     private boolean isOver;
 
-    OpenSession(long id) {
+    OpenSession(long id, int window) {
+        this.window = window;
         this.id = id;
     }
 
@@ -35,7 +37,7 @@ final class OpenSession {
     }
 
     private boolean isFull() {
-        return lastSequence - oldest >= Ticket.MAX_LAG;
+        return lastSequence - oldest >= window;
     }
 
     /**
@@ -49,7 +51,7 @@ final class OpenSession {
         }
         if (isFull()) {
             throw new RaftException.Overloaded(
-                    Ticket.MAX_LAG + " commands were sent since one that is still under way: send less at a time");
+                    window + " commands were sent since one that is still under way: send less at a time");
         }
         lastSequence++;
         return new Ticket(id, lastSequence, (int) (lastSequence - oldest));

@@ -1,6 +1,7 @@
 package io.github.reactiveraft.api.session;
 
-import java.time.Duration;
+import io.github.reactiveraft.api.internal.Limit;
+import io.github.reactiveraft.api.internal.Tuning;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -19,10 +20,8 @@ public final class BatchPacing {
     /** So many batches leave in the time of one answer. */
     private static final int BATCHES_PER_ANSWER = 16;
 
-    /** More frequent batches would cost more processor time than they save in waiting. */
-    private static final long MIN_GAP_NANOS = Duration.ofMillis(4).toNanos();
-
     private final int freeCount;
+    private final long minGapNanos;
     private final Scheduler timers;
     private final LongSupplier nanos;
 
@@ -34,6 +33,7 @@ public final class BatchPacing {
     /** @param freeCount while fewer batches are in flight, the next one leaves at once */
     public BatchPacing(int freeCount, Scheduler timers, LongSupplier nanos) {
         this.freeCount = freeCount;
+        this.minGapNanos = Tuning.of(timers).valueOf(Limit.BATCH_GAP);
         this.timers = timers;
         this.nanos = nanos;
     }
@@ -47,10 +47,10 @@ public final class BatchPacing {
         if (inFlightCount < freeCount) {
             return true;
         }
-        if (latency < 2 * MIN_GAP_NANOS || inFlightCount >= freeCount + MAX_PACED_COUNT) {
+        if (latency < 2 * minGapNanos || inFlightCount >= freeCount + MAX_PACED_COUNT) {
             return false;
         }
-        long left = lastSentAt + Math.max(MIN_GAP_NANOS, latency / BATCHES_PER_ANSWER) - nanos.getAsLong();
+        long left = lastSentAt + Math.max(minGapNanos, latency / BATCHES_PER_ANSWER) - nanos.getAsLong();
         if (left > 0 && !hasTimer) {
             hasTimer = schedule(wake, left);
         }

@@ -5,6 +5,7 @@ import io.github.reactiveraft.api.RaftException.OutcomeUnknown;
 import io.github.reactiveraft.api.RaftException.SessionExpired;
 import io.github.reactiveraft.api.internal.ClientSessions;
 import io.github.reactiveraft.api.internal.HeldTicket;
+import io.github.reactiveraft.api.internal.Tuning;
 import io.github.reactiveraft.api.internal.compat.LegacyOverload;
 import io.github.reactiveraft.api.model.Ticket;
 import java.time.Duration;
@@ -28,7 +29,7 @@ import reactor.core.scheduler.Scheduler;
  */
 public final class CommandSession {
 
-    private final ClientSessions sessions = new ClientSessions();
+    private final ClientSessions sessions;
 
     /** Emits when a session takes commands; those that wait at the same time share one opening. */
     private final Mono<Boolean> opened;
@@ -54,6 +55,7 @@ public final class CommandSession {
         this.retries = new Retries(pauses, timeout, () -> timers.now(TimeUnit.NANOSECONDS), CommandSession::mayPass);
         this.timeout = timeout;
         this.timers = timers;
+        this.sessions = new ClientSessions(Tuning.of(timers));
         Mono<Boolean> another = opening.doOnNext(sessions::onOpened)
                 .map(id -> true)
                 .onErrorMap(OutcomeUnknown.class, CommandSession::notOpened);

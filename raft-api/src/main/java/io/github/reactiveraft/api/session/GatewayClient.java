@@ -9,6 +9,8 @@ import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.ReadMode;
 import io.github.reactiveraft.api.WatchPosition;
+import io.github.reactiveraft.api.internal.Limit;
+import io.github.reactiveraft.api.internal.Tuning;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.spi.ClientGateway;
 import java.time.Duration;
@@ -33,10 +35,6 @@ import reactor.core.scheduler.Scheduler;
  * @param <R> results, answers and change events
  */
 public final class GatewayClient<C, Q, R> implements RaftClient<C, Q, R> {
-
-    private static final Duration FIRST_PAUSE = Duration.ofMillis(10);
-    /** After the loss of a leader, members are not asked for its successor before an election can be over. */
-    private static final Duration ELECTION_PAUSE = Duration.ofMillis(100);
 
     private static final Duration LAST_PAUSE = Duration.ofSeconds(1);
 
@@ -102,7 +100,10 @@ public final class GatewayClient<C, Q, R> implements RaftClient<C, Q, R> {
         this.timeout = bounds.patience();
         this.timers = timers;
         this.retries = new Retries(
-                () -> pauses(FIRST_PAUSE), timeout, () -> timers.now(TimeUnit.NANOSECONDS), GatewayClient::mayPass);
+                () -> pauses(Limit.FIRST_RETRY_PAUSE),
+                timeout,
+                () -> timers.now(TimeUnit.NANOSECONDS),
+                GatewayClient::mayPass);
         this.calls = new RemoteCalls<>(codecs, this::attachment, binding, retries, bounds, budget);
         this.admin = new GatewayAdmin(this::attachment, retries, closed);
         this.close = Mono.defer(() -> closeAll(ways)).cache();
@@ -120,8 +121,8 @@ public final class GatewayClient<C, Q, R> implements RaftClient<C, Q, R> {
             return last;
         }
         ClientGateway gateway = gateways.apply(pin);
-        CommandSession session =
-                new CommandSession(Mono.defer(gateway::openSession), () -> pauses(ELECTION_PAUSE), timeout, timers);
+        CommandSession session = new CommandSession(
+                Mono.defer(gateway::openSession), () -> pauses(Limit.COMMAND_RETRY_PAUSE), timeout, timers);
         Attachment<C> next =
                 new Attachment<>(pin, gateway, session, new VersionGate<>(codecs, Mono.defer(admin::commandVersions)));
         latest = next;
@@ -143,7 +144,8 @@ public final class GatewayClient<C, Q, R> implements RaftClient<C, Q, R> {
         return share.isZero() || pause.compareTo(share) <= 0 ? pause : share;
     }
 
-    private Pauses pauses(Duration first) {
+    private Pauses pauses(Limit firstPause) {
+        Duration first = Tuning.of(timers).durationOf(firstPause);
         return new Pauses(limited(first), limited(LAST_PAUSE), leadersOfAllClusters(), false, timers);
     }
 

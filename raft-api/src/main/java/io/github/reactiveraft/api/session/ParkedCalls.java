@@ -1,6 +1,8 @@
 package io.github.reactiveraft.api.session;
 
 import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.internal.Limit;
+import io.github.reactiveraft.api.internal.Tuning;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -25,9 +27,6 @@ import reactor.core.publisher.MonoSink;
  * as for thousands. The queue is bounded by the admission of the calls. For any thread.
  */
 final class ParkedCalls {
-
-    /** So many calls go on in one task, because other groups share the thread. */
-    private static final int SLICE = 256;
 
     private static final Duration SLICE_PAUSE = Duration.ofMillis(1);
 
@@ -201,10 +200,11 @@ final class ParkedCalls {
     }
 
     private void releaseSlice() {
+        int sliceCount = Tuning.of(pauses().timers()).intOf(Limit.RELEASED_CALLS);
         List<MonoSink<Throwable>> slice = new ArrayList<>();
         boolean hasMore;
         synchronized (this) {
-            while (slice.size() < SLICE && !released.isEmpty()) {
+            while (slice.size() < sliceCount && !released.isEmpty()) {
                 slice.add(released.remove());
             }
             hasMore = !released.isEmpty();

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class HeldTicketTest {
 
     private final RaftException refusal = new RaftException.Unavailable("no leader");
-    private final ClientSessions sessions = new ClientSessions();
+    private final ClientSessions sessions = new ClientSessions(Tuning.PRODUCTION);
     private final HeldTicket held = new HeldTicket();
 
     @BeforeEach
@@ -40,7 +40,7 @@ class HeldTicketTest {
 
     @Test
     void ticketOfOneClusterIsNotSentToAnother() {
-        ClientSessions other = new ClientSessions();
+        ClientSessions other = new ClientSessions(Tuning.PRODUCTION);
         other.onOpened(9);
         held.forAttemptIn(sessions);
 

@@ -7,6 +7,7 @@ import io.github.reactiveraft.api.Erasure;
 import io.github.reactiveraft.api.ForwardingStateMachine;
 import io.github.reactiveraft.api.LeaderExecution;
 import io.github.reactiveraft.api.StateMachine;
+import io.github.reactiveraft.api.internal.Tuning;
 import io.github.reactiveraft.api.model.EntryBatch;
 import io.github.reactiveraft.api.model.Proposal;
 import io.github.reactiveraft.api.model.Ticket;
@@ -41,7 +42,8 @@ public final class Replica<C, R> {
     private final Codec<R> results;
     private final Runnable beforeChange;
     private final boolean usesDigests;
-    private SessionTable<R> sessions = new SessionTable<>();
+    private final Tuning tuning;
+    private SessionTable<R> sessions;
     private final int understoodVersion;
     private final @Nullable LeaderExecution execution;
     private final CommandParts parts = new CommandParts();
@@ -62,6 +64,13 @@ public final class Replica<C, R> {
 
     /** @param usesDigests whether it writes a {@link SnapshotDigest} into snapshots, and reads it from them */
     public Replica(StateMachine<C, ?, R> machine, Runnable beforeChange, boolean usesDigests) {
+        this(machine, beforeChange, usesDigests, Tuning.PRODUCTION);
+    }
+
+    /** @param tuning must be the same for all replicas */
+    public Replica(StateMachine<C, ?, R> machine, Runnable beforeChange, boolean usesDigests, Tuning tuning) {
+        this.tuning = tuning;
+        this.sessions = new SessionTable<>(tuning);
         this.beforeChange = beforeChange;
         this.usesDigests = usesDigests;
         this.machine = machine;
@@ -280,7 +289,7 @@ public final class Replica<C, R> {
     /** The same, with another way to restore the state machine from the chunks that follow the sessions. */
     public Mono<Void> restore(Flux<ByteBuffer> chunks, Function<Flux<ByteBuffer>, Mono<Void>> restorer) {
         beforeChange.run();
-        SessionSnapshotReader<R> reader = new SessionSnapshotReader<>(new SessionSnapshotFormat<>(results));
+        SessionSnapshotReader<R> reader = new SessionSnapshotReader<>(new SessionSnapshotFormat<>(results), tuning);
         Flux<ByteBuffer> state = chunks.map(reader::read)
                 .concatWith(Mono.fromSupplier(reader::rest))
                 .doOnNext(chunk -> requireUnderstood(reader.commandVersion()))

@@ -1,6 +1,7 @@
 package io.github.reactiveraft.core.replicated;
 
 import io.github.reactiveraft.api.ClusterIdentity;
+import io.github.reactiveraft.api.internal.Tuning;
 import io.github.reactiveraft.api.model.Ticket;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -20,7 +21,7 @@ final class SessionSnapshotReader<R> {
     private static final int RESULT_PART_BYTES = 60 << 10;
 
     private final SessionSnapshotFormat<R> format;
-    private final SessionTable<R> table = new SessionTable<>();
+    private final SessionTable<R> table;
     private byte[] part = new byte[Long.BYTES];
     private int partLength;
     private int wanted = Long.BYTES;
@@ -48,6 +49,11 @@ final class SessionSnapshotReader<R> {
     }
 
     SessionSnapshotReader(SessionSnapshotFormat<R> format) {
+        this(format, Tuning.PRODUCTION);
+    }
+
+    SessionSnapshotReader(SessionSnapshotFormat<R> format, Tuning tuning) {
+        this.table = new SessionTable<>(tuning);
         this.format = format;
     }
 

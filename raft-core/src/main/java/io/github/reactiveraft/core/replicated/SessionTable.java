@@ -1,5 +1,7 @@
 package io.github.reactiveraft.core.replicated;
 
+import io.github.reactiveraft.api.internal.Limit;
+import io.github.reactiveraft.api.internal.Tuning;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,7 +20,7 @@ final class SessionTable<R> {
     static final int MAX_COUNT = 65_536;
 
     /** The limit for all encoded results; above it, the oldest are dropped. */
-    static final long MAX_REPLY_BYTES = 64L * 1024 * 1024;
+    private final long maxReplyBytes;
 
     private final Map<Long, Session<R>> sessions = new LinkedHashMap<>();
     /** The sessions whose results take bytes, in the same order. */
@@ -31,6 +33,14 @@ final class SessionTable<R> {
     private long timeout;
     /** No session expires before this time. */
     private long nextExpiry = Long.MAX_VALUE;
+
+    SessionTable() {
+        this(Tuning.PRODUCTION);
+    }
+
+    SessionTable(Tuning tuning) {
+        maxReplyBytes = tuning.valueOf(Limit.KEPT_RESULT_BYTES);
+    }
 
     int count() {
         return sessions.size();
@@ -137,7 +147,7 @@ final class SessionTable<R> {
     }
 
     private void dropOldResults() {
-        while (replyBytes > MAX_REPLY_BYTES) {
+        while (replyBytes > maxReplyBytes) {
             Session<R> oldest = withResults.values().iterator().next();
             long before = oldest.replies().byteCount();
             oldest.replies().dropOldestResult();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.reactiveraft.api.ApplyContext;
 import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.StateMachine;
+import io.github.reactiveraft.api.internal.Limit;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.EntryBatch;
 import io.github.reactiveraft.api.model.Proposal;
@@ -24,7 +25,7 @@ class KeptResultsTest {
     private static final int MIB = 1024 * 1024;
 
     /** So many results of a MiB are kept. */
-    private static final int ROOM = (int) (SessionTable.MAX_REPLY_BYTES / MIB);
+    private static final int ROOM = (int) (Limit.KEPT_RESULT_BYTES.inProduction() / MIB);
 
     /** Answers with as many bytes as it is told; counts. */
     private static final class Large implements StateMachine<Long, Long, byte[]> {

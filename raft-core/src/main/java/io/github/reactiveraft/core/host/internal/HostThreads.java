@@ -1,6 +1,8 @@
 package io.github.reactiveraft.core.host.internal;
 
 import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.spi.NodeTime;
+import io.github.reactiveraft.core.runtime.internal.group.SimulatedProcess;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedTransferQueue;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -9,6 +11,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import reactor.core.scheduler.NonBlocking;
 import reactor.core.scheduler.Scheduler;
@@ -37,8 +40,12 @@ public record HostThreads(
     private static final int BACKGROUND_THREADS = 2;
     private static final int START_THREADS = 4;
 
-    public static HostThreads lent(Scheduler loops, Scheduler io) {
-        return new HostThreads(loops, io, io, Runnable::run, Runnable::run, io, io, io, io, () -> {});
+    /** All blocking work shares {@code io}, except that a simulation may have the pools for state machines. */
+    public static HostThreads lent(Scheduler loops, Scheduler io, NodeTime time, int blockingCount) {
+        Supplier<Scheduler> pools = () -> time instanceof SimulatedProcess process
+                ? Schedulers.fromExecutor(process.newPool(blockingCount, io::schedule))
+                : io;
+        return new HostThreads(loops, io, io, Runnable::run, Runnable::run, io, pools.get(), pools.get(), io, () -> {});
     }
 
     public static HostThreads own(NodeId self, int loopCount, int blockingCount) {

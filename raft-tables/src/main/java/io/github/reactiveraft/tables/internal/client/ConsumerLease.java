@@ -113,7 +113,7 @@ final class ConsumerLease {
 
     /** A simulation has one thread. */
     private Scheduler threads() {
-        return timers instanceof SkippingScheduler ? timers : Schedulers.boundedElastic();
+        return timers instanceof SkippingScheduler simulated ? simulated.effectThreads() : Schedulers.boundedElastic();
     }
 
     private synchronized boolean enter() {

@@ -1,5 +1,7 @@
 package io.github.reactiveraft.tables.internal.client;
 
+import io.github.reactiveraft.api.internal.Limit;
+import io.github.reactiveraft.api.internal.Tuning;
 import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -19,12 +21,8 @@ import java.util.Set;
 final class EventQueues {
 
     // Beyond any of these, the worker asks for no more events.
-    private static final int MOST_BYTES = 16 << 20;
     private static final int MOST_EVENTS = 1_000_000;
     private static final int MOST_KEYS = 100_000;
-
-    /** Beyond this, only the number of an event is kept, unless it is the first of its key. */
-    private static final int BYTES_FOR_LATER_EVENTS = MOST_BYTES / 2;
 
     // So many events of one key are kept whole. The number doubles whenever the key has used them up.
     private static final int FIRST_ALLOWANCE = 32;
@@ -34,6 +32,11 @@ final class EventQueues {
     static final Object ANY_KEY = new Object();
 
     private final boolean canFetchAgain;
+    private final int maxBytes;
+
+    /** Beyond this, only the number of an event is kept, unless it is the first of its key. */
+    private final int bytesForLaterEvents;
+
     private final Map<Object, Queue> queues = new HashMap<>();
     private final List<Long> done = new ArrayList<>();
     /** In the order in which their attempts have begun. */
@@ -71,8 +74,14 @@ final class EventQueues {
         }
     }
 
-    /** @param canFetchAgain whether the cluster gives events by their numbers */
     EventQueues(boolean canFetchAgain) {
+        this(canFetchAgain, Tuning.PRODUCTION);
+    }
+
+    /** @param canFetchAgain whether the cluster gives events by their numbers */
+    EventQueues(boolean canFetchAgain, Tuning tuning) {
+        this.maxBytes = tuning.intOf(Limit.WORKER_EVENT_BYTES);
+        this.bytesForLaterEvents = maxBytes / 2;
         this.canFetchAgain = canFetchAgain;
     }
 
@@ -87,7 +96,7 @@ final class EventQueues {
         eventCount++;
         boolean isCrowded = canFetchAgain
                 && !queue.entries.isEmpty()
-                && (queue.entries.size() >= queue.allowance || byteCount >= BYTES_FOR_LATER_EVENTS);
+                && (queue.entries.size() >= queue.allowance || byteCount >= bytesForLaterEvents);
         if (isCrowded || !queue.laterNumbers.isEmpty()) {
             queue.laterNumbers.add(event.number());
             return Optional.empty();
@@ -104,10 +113,10 @@ final class EventQueues {
 
     /** The next events of the keys that cannot go on without them. */
     synchronized List<Long> toFetchAgain(int limit) {
-        if (drained.isEmpty() || byteCount >= MOST_BYTES) {
+        if (drained.isEmpty() || byteCount >= maxBytes) {
             return List.of();
         }
-        int share = byteCount >= BYTES_FOR_LATER_EVENTS ? 1 : limit / drained.size() + 1;
+        int share = byteCount >= bytesForLaterEvents ? 1 : limit / drained.size() + 1;
         return drained.stream()
                 .flatMap(queue -> queue.laterNumbers.stream().limit(Math.min(share, queue.allowance)))
                 .limit(limit)
@@ -194,7 +203,7 @@ final class EventQueues {
     }
 
     synchronized boolean hasRoom() {
-        return byteCount < MOST_BYTES
+        return byteCount < maxBytes
                 && eventCount < MOST_EVENTS
                 && queues.size() < MOST_KEYS
                 && done.size() < BuiltIn.DELIVERY_WINDOW;

@@ -1,5 +1,6 @@
 package io.github.reactiveraft.tables.internal.client;
 
+import io.github.reactiveraft.api.internal.Tuning;
 import io.github.reactiveraft.tables.internal.client.EventQueues.Entry;
 import io.github.reactiveraft.tables.internal.json.InvalidValueException;
 import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
@@ -76,7 +77,7 @@ final class ParallelDeliveries<E> {
         this.parallelism = parallelism;
         this.orderingKeys = OrderingKeys.of(worker, parallelism.orderingKey());
         this.passesWindow = canPassWindow && parallelism.orderingKey() == null;
-        this.queues = new EventQueues(passesWindow);
+        this.queues = new EventQueues(passesWindow, Tuning.of(timers));
         this.fetcher = new EventFetcher(worker, lease, passesWindow);
         this.settledAt = timers.now(TimeUnit.NANOSECONDS);
         this.failureTimeout = new FailureTimeout(settledAt);

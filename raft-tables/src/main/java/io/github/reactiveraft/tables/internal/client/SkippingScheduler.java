@@ -11,6 +11,9 @@ public interface SkippingScheduler extends Scheduler {
     /** A scheduler for which skipped time does not count. */
     Scheduler withoutSkippedTime();
 
+    /** Where the blocking calls of effects run. */
+    Scheduler effectThreads();
+
     /** Those of the simulated process, because the real one may run many simulations with the same ids. */
     RunningEffects runningEffects();
 }

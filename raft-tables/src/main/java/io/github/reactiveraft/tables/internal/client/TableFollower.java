@@ -2,6 +2,8 @@ package io.github.reactiveraft.tables.internal.client;
 
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.ReadMode;
+import io.github.reactiveraft.api.internal.Limit;
+import io.github.reactiveraft.api.internal.Tuning;
 import io.github.reactiveraft.tables.Range;
 import io.github.reactiveraft.tables.Table;
 import io.github.reactiveraft.tables.Update;
@@ -37,8 +39,6 @@ import tools.jackson.core.JsonParser;
  * watches from the first page on, leaves out what a page already had, and is in sync when it has reached the last one.
  */
 public final class TableFollower<K, V> {
-
-    private static final int PAGE_ROWS = 1_000;
 
     private final Calls calls;
     private final String table;
@@ -221,7 +221,12 @@ public final class TableFollower<K, V> {
         }
 
         private Mono<BuiltIn.Rows<K, V>> page(byte[] from) {
-            BuiltIn.GetRows query = new BuiltIn.GetRows(table, "[]", Optional.of(from), range.before(), PAGE_ROWS);
+            BuiltIn.GetRows query = new BuiltIn.GetRows(
+                    table,
+                    "[]",
+                    Optional.of(from),
+                    range.before(),
+                    Tuning.of(calls.timers).intOf(Limit.TABLE_PAGE_ROWS));
             return calls.<BuiltIn.Rows<K, V>>read(query, pageType, ReadMode.LINEARIZABLE)
                     .retryWhen(calls.whileUnavailable())
                     .doOnNext(page -> {

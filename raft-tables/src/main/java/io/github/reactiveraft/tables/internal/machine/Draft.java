@@ -1,6 +1,8 @@
 package io.github.reactiveraft.tables.internal.machine;
 
 import io.github.reactiveraft.api.LeaderExecution;
+import io.github.reactiveraft.api.internal.Limit;
+import io.github.reactiveraft.api.internal.Tuning;
 import io.github.reactiveraft.tables.Table;
 import io.github.reactiveraft.tables.internal.json.Scope;
 import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
@@ -15,10 +17,10 @@ import java.util.Optional;
 /** The entry that the leader is making. Each change goes to the state of its batch, and into the entry's writes. */
 final class Draft {
 
-    /** The most expiries, timers or migrated rows in one entry, so that they do not keep commands waiting. */
-    private static final int PORTION = 1_000;
-
-    /** Likewise for what they write, which is on the heap even if the tables are not. */
+    /**
+     * The most that expiries, timers or migrated rows write in one entry, which is on the heap even if the tables are
+     * not.
+     */
     private static final int PORTION_BYTES = 1 << 20;
 
     final ServiceState state;
@@ -52,7 +54,10 @@ final class Draft {
 
     /** Whether the entry takes more work of which it has so much already. The first always fits. */
     boolean hasRoom(int count) {
-        return count == 0 || (count < PORTION && writes.byteCount() < PORTION_BYTES && !context.isTimeUp());
+        return count == 0
+                || (count < Tuning.of(context).intOf(Limit.BACKGROUND_ROWS)
+                        && writes.byteCount() < PORTION_BYTES
+                        && !context.isTimeUp());
     }
 
     void commit(Commit commit) {

@@ -1,5 +1,6 @@
 package io.github.reactiveraft.core.host.internal.replica;
 
+import io.github.reactiveraft.api.internal.Limit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -36,6 +37,11 @@ final class PausableClock extends TimedScheduler {
             parked.forEach(Alarm::set);
             parked.clear();
         }
+    }
+
+    @Override
+    public long valueOf(Limit limit) {
+        return loop.valueOf(limit);
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.github.reactiveraft.core.host.internal.replica;
 
+import io.github.reactiveraft.api.internal.Limit;
+import io.github.reactiveraft.api.internal.Tuning;
 import io.github.reactiveraft.api.spi.NodeTime;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -21,13 +23,12 @@ import reactor.core.scheduler.Schedulers;
  */
 public final class SerialScheduler extends TimedScheduler {
     private static final Logger LOG = LoggerFactory.getLogger(SerialScheduler.class);
-    private static final long TURN_NANOS = TimeUnit.MICROSECONDS.toNanos(500);
-    private static final int TURN_TASKS = 64;
 
     private final Executor pool;
     private final Scheduler timers;
     private final NodeTime time;
     private final int turnTasks;
+    private final long turnNanos;
     private final Queue<Task> tasks = new ConcurrentLinkedQueue<>();
 
     /** Whoever raises this from 0 asks for the next turn. */
@@ -44,15 +45,21 @@ public final class SerialScheduler extends TimedScheduler {
         this.timers = timers;
         this.time = time;
         this.turnTasks = turnTasks;
+        this.turnNanos = valueOf(Limit.GROUP_TURN_TIME);
     }
 
     public static SerialScheduler loop(Executor pool, Scheduler timers, NodeTime time) {
-        return new SerialScheduler(pool, timers, time, TURN_TASKS);
+        return new SerialScheduler(pool, timers, time, Tuning.of(time).intOf(Limit.GROUP_TURN_TASKS));
     }
 
     /** For tasks that block: each has a turn of its own. */
     public static SerialScheduler blocking(Scheduler pool, Scheduler timers, NodeTime time) {
         return new SerialScheduler(pool::schedule, timers, time, 1);
+    }
+
+    @Override
+    public long valueOf(Limit limit) {
+        return Tuning.of(time).valueOf(limit);
     }
 
     @Override
@@ -137,7 +144,7 @@ public final class SerialScheduler extends TimedScheduler {
             if (pending.decrementAndGet() == 0) {
                 return;
             }
-        } while (++done < turnTasks && time.nanos() - start < TURN_NANOS);
+        } while (++done < turnTasks && time.nanos() - start < turnNanos);
         askForTurn();
     }
 

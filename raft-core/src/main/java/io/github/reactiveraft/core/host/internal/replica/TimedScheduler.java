@@ -1,5 +1,6 @@
 package io.github.reactiveraft.core.host.internal.replica;
 
+import io.github.reactiveraft.api.internal.Tuning;
 import io.github.reactiveraft.api.spi.NodeTime;
 import java.util.concurrent.TimeUnit;
 import reactor.core.Disposable;
@@ -11,7 +12,7 @@ import reactor.core.scheduler.Scheduler;
  * The workers and periodic tasks of a scheduler that runs one task at a time. A disposed task is skipped, never
  * interrupted.
  */
-abstract class TimedScheduler implements Scheduler, NodeTime {
+abstract class TimedScheduler implements Scheduler, NodeTime, Tuning {
     @Override
     public abstract Disposable schedule(Runnable task, long delay, TimeUnit unit);
 

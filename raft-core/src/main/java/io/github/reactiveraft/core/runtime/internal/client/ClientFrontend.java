@@ -6,6 +6,7 @@ import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftSettings;
 import io.github.reactiveraft.api.StateMachine;
+import io.github.reactiveraft.api.internal.Limit;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.EntryBatch;
 import io.github.reactiveraft.api.model.Proposal;
@@ -79,6 +80,7 @@ public final class ClientFrontend<C, Q, R> {
     private final CommandBatches<C, R> batches;
     private final CommandBatches<C, R> forwardedBatches;
     private final HeapAccount heap;
+    private final int maxAnswerBytes;
     private final ClientReads<Q, R> reads;
     private final WakeupTimer<C> wakeups;
     private final RequestObserver observer;
@@ -118,6 +120,7 @@ public final class ClientFrontend<C, Q, R> {
         // The leader that is known after a loss has probably replaced the one that was asked, so it is tried at once.
         Supplier<Pauses> pauses =
                 () -> new Pauses(pause, pause.multipliedBy(LONGEST_PAUSE), publisher.leaders(), true, group.loop());
+        this.maxAnswerBytes = group.tuning().intOf(Limit.FORWARDED_ANSWER_BYTES);
         this.session = new CommandSession(Mono.defer(this::openOwnSession), pauses, timeout, group.loop());
         this.retries = new Retries(pauses, timeout, group.time()::nanos, leaders::isLeaderAwaited);
         this.reads = new ClientReads<>(
@@ -313,8 +316,8 @@ public final class ClientFrontend<C, Q, R> {
                     List<BatchItem> commands = ForwardedBatch.decode(data);
                     return forwardedBatches.propose(commands).switchIfEmpty(Mono.defer(() -> oneByOne(commands)));
                 })
-                .<RaftResponse>map(outcomes ->
-                        ForwardedAnswers.done(ForwardedBatch.encodeOutcomes(outcomes), proposals.lastApplied()))
+                .<RaftResponse>map(outcomes -> ForwardedAnswers.done(
+                        ForwardedBatch.encodeOutcomes(outcomes, maxAnswerBytes), proposals.lastApplied()))
                 .onErrorResume(RaftException.class, refused -> Mono.just(ForwardedAnswers.failed(refused)));
     }
 

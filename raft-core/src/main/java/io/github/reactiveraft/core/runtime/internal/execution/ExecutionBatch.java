@@ -2,11 +2,12 @@ package io.github.reactiveraft.core.runtime.internal.execution;
 
 import io.github.reactiveraft.api.LeaderExecution;
 import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.internal.Limit;
+import io.github.reactiveraft.api.internal.Tuning;
 import io.github.reactiveraft.api.model.EntryType;
 import io.github.reactiveraft.api.model.Proposal;
 import io.github.reactiveraft.core.replicated.CommandParts;
 import io.github.reactiveraft.core.replicated.Replica;
-import io.github.reactiveraft.core.runtime.internal.group.BlockingThreads;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.proposal.TicketKey;
 import java.nio.ByteBuffer;
@@ -23,12 +24,10 @@ import reactor.core.publisher.Mono;
  * One batch of a {@link LeaderExecution}: turns requested entries into those for the log. It is made on the state
  * machine's thread, and run on a handlers' thread.
  */
-final class ExecutionBatch implements LeaderExecution.Context {
-
-    /** Each entry is copied whole for the disk and for each follower, so large writes go in small parts. */
-    private static final int PART_BYTES = 120 << 10;
+final class ExecutionBatch implements LeaderExecution.Context, Tuning {
 
     private final GroupContext group;
+    private final Tuning tuning;
     private final Plan plan;
     private final boolean[] isSkipped;
     private final LeaderExecution.Batch batch;
@@ -77,6 +76,7 @@ final class ExecutionBatch implements LeaderExecution.Context {
     /** @param batch the draft; the caller closes it */
     ExecutionBatch(GroupContext group, Replica<?, ?> replica, LeaderExecution.Batch batch, Plan plan) {
         this.group = group;
+        this.tuning = group.tuning();
         this.plan = plan;
         this.isSkipped = skipped(replica, plan);
         this.batch = batch;
@@ -142,7 +142,12 @@ final class ExecutionBatch implements LeaderExecution.Context {
     }
 
     private int partBytes() {
-        return Math.min(PART_BYTES, group.limits().entryBytes());
+        return Math.min(intOf(Limit.WRITES_PART_BYTES), group.limits().entryBytes());
+    }
+
+    @Override
+    public long valueOf(Limit limit) {
+        return tuning.valueOf(limit);
     }
 
     @Override
@@ -172,6 +177,6 @@ final class ExecutionBatch implements LeaderExecution.Context {
 
     @Override
     public boolean isTimeUp() {
-        return isClosed || isEnded || group.time().nanos() - begunAt >= BlockingThreads.TURN_NANOS;
+        return isClosed || isEnded || group.time().nanos() - begunAt >= valueOf(Limit.TURN_TIME);
     }
 }

@@ -2,6 +2,7 @@ package io.github.reactiveraft.core.runtime.internal.forwarding;
 
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.internal.Limit;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.Ticket;
 import io.github.reactiveraft.api.session.BatchPacing;
@@ -32,11 +33,6 @@ import reactor.core.publisher.MonoSink;
  */
 final class ForwardWindow {
 
-    /** So many requests leave at once, so that a few callers never wait for each other. */
-    private static final int FREE_COUNT = 8;
-
-    private static final long BATCH_RESULT_BYTES = 256 * 1024;
-
     /** How commands reach the leader. */
     interface Link {
 
@@ -60,6 +56,7 @@ final class ForwardWindow {
     }
 
     private final GroupContext group;
+    private final long batchResultBytes;
     private final Link link;
     private final Function<Mono<?>, Disposable> starter;
     private final BatchPacing pacing;
@@ -87,9 +84,10 @@ final class ForwardWindow {
     /** @param starter subscribes to a request */
     ForwardWindow(GroupContext group, Link link, Function<Mono<?>, Disposable> starter) {
         this.group = group;
+        this.batchResultBytes = group.tuning().valueOf(Limit.FORWARDED_RESULT_BYTES);
         this.link = link;
         this.starter = starter;
-        this.pacing = new BatchPacing(FREE_COUNT, group.loop(), group.time()::nanos);
+        this.pacing = new BatchPacing(group.tuning().intOf(Limit.FREE_FORWARDS), group.loop(), group.time()::nanos);
         this.capacity = newCapacity();
     }
 
@@ -159,7 +157,7 @@ final class ForwardWindow {
 
     /** Large results come in small batches, so that they fit their answer and do not wait for each other. */
     private long batchCount() {
-        return Math.max(1, Math.min(ForwardedBatch.MAX_COUNT, BATCH_RESULT_BYTES / Math.max(1, resultBytes)));
+        return Math.max(1, Math.min(ForwardedBatch.MAX_COUNT, batchResultBytes / Math.max(1, resultBytes)));
     }
 
     private Slot take(long batchBytes) {

@@ -21,9 +21,6 @@ public final class ForwardedBatch {
     static final int MAX_COUNT = 1_024;
     static final int MAX_BYTES = 128 * 1024;
 
-    /** Results beyond this size are left out, and the follower fetches each of them alone. */
-    private static final int MAX_ANSWER_BYTES = 4 << 20;
-
     private static final byte DONE = 0;
     private static final byte FAILED = 1;
     private static final byte TOO_LARGE = 2;
@@ -61,7 +58,8 @@ public final class ForwardedBatch {
         return commands;
     }
 
-    public static Bytes encodeOutcomes(List<BatchOutcome> outcomes) {
+    /** Results beyond so many bytes are left out, and the follower fetches each of them alone. */
+    public static Bytes encodeOutcomes(List<BatchOutcome> outcomes, int maxAnswerBytes) {
         byte[] kinds = new byte[outcomes.size()];
         Bytes[] contents = new Bytes[kinds.length];
         int length = 0;
@@ -72,7 +70,7 @@ public final class ForwardedBatch {
             } else {
                 contents[i] = ((BatchOutcome.Done) outcomes.get(i)).result();
             }
-            if (kinds[i] == DONE && length + contents[i].length() > MAX_ANSWER_BYTES) {
+            if (kinds[i] == DONE && length + contents[i].length() > maxAnswerBytes) {
                 kinds[i] = TOO_LARGE;
                 contents[i] = Bytes.empty();
             }

@@ -28,12 +28,6 @@ import reactor.core.scheduler.Schedulers;
  */
 public final class BlockingThreads implements MachineThreads {
 
-    /** Work on either thread is cut after this time, so that its first answers do not wait for its last ones. */
-    public static final long TURN_NANOS = Duration.ofMillis(20).toNanos();
-
-    /** The most entries in a batch; many, because its end can cost as much as many commands. */
-    public static final int BATCH_COUNT = 1_024;
-
     private static final long UNDEFINED = -1;
 
     private final Scheduler loop;

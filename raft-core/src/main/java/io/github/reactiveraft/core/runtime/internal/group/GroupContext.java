@@ -4,6 +4,7 @@ import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftLimits;
 import io.github.reactiveraft.api.RaftSettings;
 import io.github.reactiveraft.api.RaftTiming;
+import io.github.reactiveraft.api.internal.Tuning;
 import io.github.reactiveraft.api.session.Admission;
 import io.github.reactiveraft.api.spi.NodeTime;
 import io.github.reactiveraft.core.runtime.NodeParts;
@@ -141,6 +142,10 @@ public record GroupContext(
         return host.isShared()
                 ? settings.node() + " group=" + settings.group()
                 : settings.node().value();
+    }
+
+    public Tuning tuning() {
+        return Tuning.of(time);
     }
 
     public NodeId self() {

@@ -1,6 +1,7 @@
 package io.github.reactiveraft.core.runtime.internal.group;
 
 import io.github.reactiveraft.core.runtime.NodeParts;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -28,13 +29,19 @@ public final class HandlerThreads {
     }
 
     /**
-     * For a node in virtual time, which real threads would escape. Its tasks are never interrupted. They run on
-     * {@code io}, or on the loop if that hangs: a stalled disk holds up no real handler, and shows only at the next
-     * write.
+     * For a node in virtual time, which real threads would escape. Its tasks are never interrupted. Unless the
+     * simulation has pools, they run on {@code io}, or on the loop if that hangs: a stalled disk holds up no real
+     * handler, and shows only at the next write.
      */
     public static Scheduler within(NodeParts node) {
+        Executor withoutPools = onIoOrLoop(node);
+        return Schedulers.fromExecutor(
+                node.time() instanceof SimulatedProcess process ? process.handlerPool(withoutPools) : withoutPools);
+    }
+
+    private static Executor onIoOrLoop(NodeParts node) {
         long longestWait = node.settings().timing().electionTimeoutMax().toNanos();
-        return Schedulers.fromExecutor(task -> {
+        return task -> {
             AtomicBoolean isBegun = new AtomicBoolean();
             Runnable once = () -> {
                 if (!isBegun.getAndSet(true)) {
@@ -48,6 +55,6 @@ public final class HandlerThreads {
                     once.run();
                 }
             });
-        });
+        };
     }
 }

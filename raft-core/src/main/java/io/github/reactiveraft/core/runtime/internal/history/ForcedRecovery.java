@@ -4,6 +4,7 @@ import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.ClusterIdentity;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.StateMachine;
+import io.github.reactiveraft.api.internal.Limit;
 import io.github.reactiveraft.api.model.EntryBatch;
 import io.github.reactiveraft.api.model.EntryId;
 import io.github.reactiveraft.api.model.Era;
@@ -17,7 +18,6 @@ import io.github.reactiveraft.api.spi.ClusterIdentityStorage;
 import io.github.reactiveraft.api.spi.LogWrite;
 import io.github.reactiveraft.api.spi.SnapshotWriter;
 import io.github.reactiveraft.core.replicated.Replica;
-import io.github.reactiveraft.core.runtime.internal.group.BlockingThreads;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.group.GroupStorage;
 import io.github.reactiveraft.core.runtime.internal.identity.ClusterOptions;
@@ -99,7 +99,11 @@ public final class ForcedRecovery {
                 .flatMap(Mono::justOrEmpty)
                 .publishOn(group.loop())
                 .flatMap(ids -> new ForcedRecovery(
-                                group, storage, found, ids, new Replica<>(machine, () -> {}, usesDigests))
+                                group,
+                                storage,
+                                found,
+                                ids,
+                                new Replica<>(machine, () -> {}, usesDigests, group.tuning()))
                         .run()
                         // After a success, every start begins by restoring the new snapshot.
                         .doOnError(failure -> group.use().changing())
@@ -150,7 +154,7 @@ public final class ForcedRecovery {
     private long apply(EntryBatch entries) {
         while (lastApplied < entries.lastIndex()) {
             replica.apply(entries, ++lastApplied);
-            if (lastApplied % BlockingThreads.BATCH_COUNT == 0) {
+            if (lastApplied % group.tuning().intOf(Limit.BLOCKING_BATCH_ENTRIES) == 0) {
                 replica.endBatch();
             }
         }

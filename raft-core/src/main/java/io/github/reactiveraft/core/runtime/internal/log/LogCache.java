@@ -1,6 +1,7 @@
 package io.github.reactiveraft.core.runtime.internal.log;
 
 import io.github.reactiveraft.api.RaftLimits;
+import io.github.reactiveraft.api.internal.Limit;
 import io.github.reactiveraft.api.model.EntryBatch;
 import io.github.reactiveraft.api.model.SnapshotAdoption;
 import io.github.reactiveraft.core.protocol.Effect.Persist;
@@ -23,10 +24,8 @@ public final class LogCache {
     /** A joined batch takes at most this part of the limit, because batches are dropped as a whole. */
     private static final int JOINED_PART = 4;
 
-    /** Up to so many bytes stay even so: after an election, a peer may lack the last few entries. */
-    private static final int RECENT_BYTES = 128 * 1024;
-
     private final GroupContext group;
+    private final int recentBytes;
     private final GroupStorage storage;
     private final int maxBytes;
     private final NavigableMap<Long, EntryBatch> batches = new TreeMap<>();
@@ -36,6 +35,7 @@ public final class LogCache {
 
     public LogCache(GroupContext group, GroupStorage storage, int maxBytes) {
         this.group = group;
+        this.recentBytes = group.tuning().intOf(Limit.RECENT_LOG_BYTES);
         this.storage = storage;
         this.maxBytes = maxBytes;
     }
@@ -78,7 +78,7 @@ public final class LogCache {
      * collection would copy them, and take longer for it.
      */
     public void release(long unneededIndex) {
-        dropOldest(RECENT_BYTES, unneededIndex);
+        dropOldest(recentBytes, unneededIndex);
     }
 
     /** Drops all entries that are on disk. */

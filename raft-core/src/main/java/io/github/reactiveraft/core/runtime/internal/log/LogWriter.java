@@ -1,6 +1,7 @@
 package io.github.reactiveraft.core.runtime.internal.log;
 
 import io.github.reactiveraft.api.NodeMetrics.Backlog;
+import io.github.reactiveraft.api.internal.Limit;
 import io.github.reactiveraft.api.model.EntryBatch;
 import io.github.reactiveraft.api.model.SnapshotAdoption;
 import io.github.reactiveraft.api.spi.LogStorage;
@@ -37,12 +38,11 @@ import reactor.core.scheduler.Scheduler;
  */
 public final class LogWriter {
 
-    private static final int GROUP_COUNT = 4_096;
-    private static final Duration RECORD_DELAY = Duration.ofSeconds(1);
-
     private final LogStorage storage;
     private final IoLane io;
     private final Scheduler loop;
+    private final int groupCount;
+    private final Duration recordDelay;
     private final Consumer<StorageException> onFull;
     private final Stopwatch stopwatch;
     private final SpeedMeter speed;
@@ -67,6 +67,8 @@ public final class LogWriter {
         this.storage = storage;
         this.io = io;
         this.loop = group.loop();
+        this.groupCount = group.tuning().intOf(Limit.WRITES_PER_SYNC);
+        this.recordDelay = group.tuning().durationOf(Limit.SYNC_RECORD_DELAY);
         this.speed = group.speed();
         this.time = group.time();
         this.sizer = new WriteSizer(group.timing().diskStall());
@@ -116,7 +118,7 @@ public final class LogWriter {
         Mono<Void> record = storage instanceof RecordsOnLoop
                 ? Mono.fromRunnable(this::recordLastSync)
                 : io.run(this::recordLastSync);
-        return records.rounds(() -> isRecordDue ? Mono.delay(RECORD_DELAY, loop).then(record) : Mono.empty());
+        return records.rounds(() -> isRecordDue ? Mono.delay(recordDelay, loop).then(record) : Mono.empty());
     }
 
     private void recordLastSync() {
@@ -186,7 +188,7 @@ public final class LogWriter {
         int bytes = 0;
         for (Persist next = queue.peek(); next != null; next = queue.peek()) {
             boolean isFull =
-                    group.size() >= GROUP_COUNT || bytes + next.entries().byteCount() > groupBytes || isReplacing(next);
+                    group.size() >= groupCount || bytes + next.entries().byteCount() > groupBytes || isReplacing(next);
             if (isFull && !group.isEmpty()) {
                 break;
             }

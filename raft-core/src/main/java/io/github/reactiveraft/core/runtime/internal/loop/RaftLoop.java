@@ -3,6 +3,8 @@ package io.github.reactiveraft.core.runtime.internal.loop;
 import static reactor.core.publisher.Sinks.EmitFailureHandler.FAIL_FAST;
 
 import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.internal.Limit;
+import io.github.reactiveraft.api.internal.Tuning;
 import io.github.reactiveraft.core.protocol.Effect;
 import io.github.reactiveraft.core.protocol.Event;
 import io.github.reactiveraft.core.protocol.RaftCore;
@@ -36,13 +38,11 @@ import reactor.util.concurrent.Queues;
  */
 public final class RaftLoop {
 
-    /** After this many tasks, other work of the thread gets its turn, above all timers. */
-    private static final int BURST = 256;
-
     private static final Logger LOG = LoggerFactory.getLogger(RaftLoop.class);
 
     private final RaftCore core;
     private final Scheduler scheduler;
+    private final int burst;
     private final StepObserver observer;
     private final Supplier<Effect.Handler> effects;
     private final Consumer<Throwable> failure;
@@ -73,9 +73,15 @@ public final class RaftLoop {
         this.failure = failure;
         this.core = core;
         this.scheduler = scheduler;
+        this.burst = Tuning.of(scheduler).intOf(Limit.LOOP_BURST);
         this.observer = observer;
         this.view = core.view();
         this.publishedView = view;
+    }
+
+    /** The limits that come with its scheduler. */
+    public Tuning tuning() {
+        return Tuning.of(scheduler);
     }
 
     /** The core's view after the latest step; from any thread. */
@@ -199,7 +205,7 @@ public final class RaftLoop {
         int done = 0;
         int missed = workInProgress.get();
         do {
-            for (; done < BURST; done++) {
+            for (; done < burst; done++) {
                 Runnable task = mailbox.poll();
                 if (task == null) {
                     break;
@@ -207,7 +213,7 @@ public final class RaftLoop {
                 run(task);
             }
             publishView();
-            if (done >= BURST) {
+            if (done >= burst) {
                 scheduleDrain();
                 return;
             }

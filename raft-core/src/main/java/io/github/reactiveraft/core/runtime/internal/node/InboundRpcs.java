@@ -2,6 +2,7 @@ package io.github.reactiveraft.core.runtime.internal.node;
 
 import io.github.reactiveraft.api.RaftStatus;
 import io.github.reactiveraft.api.StorageHealth;
+import io.github.reactiveraft.api.internal.Limit;
 import io.github.reactiveraft.api.internal.compat.ReleasedTexts;
 import io.github.reactiveraft.api.model.EntryBatch;
 import io.github.reactiveraft.api.model.PeerMessage;
@@ -43,9 +44,8 @@ import reactor.core.publisher.MonoSink;
  */
 public final class InboundRpcs implements RequestHandler {
 
-    private static final int MAX_WAITING = 4_096;
-
     private final RaftLoop loop;
+    private final int maxWaiting;
     private final StatusPublisher publisher;
 
     private final BiConsumer<PreVote, Boolean> preVotes;
@@ -74,6 +74,7 @@ public final class InboundRpcs implements RequestHandler {
 
         this.preVotes = preVotes;
         this.loop = loop;
+        this.maxWaiting = loop.tuning().intOf(Limit.WAITING_PEER_REQUESTS);
         this.publisher = publisher;
 
         this.others = others;
@@ -195,9 +196,9 @@ public final class InboundRpcs implements RequestHandler {
     /** Runs the work on the loop, unless too many requests wait for it or the node has stopped by then. */
     private Mono<RaftResponse> enter(Consumer<MonoSink<RaftResponse>> work) {
         return Mono.create(sink -> {
-            if (waitingCount.incrementAndGet() > MAX_WAITING) {
+            if (waitingCount.incrementAndGet() > maxWaiting) {
                 waitingCount.decrementAndGet();
-                sink.success(new Refused(Refused.Reason.OVERLOADED, MAX_WAITING + " requests are waiting"));
+                sink.success(new Refused(Refused.Reason.OVERLOADED, maxWaiting + " requests are waiting"));
                 return;
             }
             loop.execute(() -> {

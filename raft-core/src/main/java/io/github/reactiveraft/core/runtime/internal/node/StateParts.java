@@ -66,7 +66,8 @@ final class StateParts<C, Q, R> {
                 loop, machine, group, replication.transport, publisher, replication.logClock::now, versions, meters);
         watches = newWatchRegistry();
         localWatches = new LocalWatches<>(watches, machine::resultCodec, frontend::ownForwardedIndex);
-        replica = new Replica<>(machine, group.use()::changing, SnapshotDigests.areUsed(group, replication.storage));
+        replica = new Replica<>(
+                machine, group.use()::changing, SnapshotDigests.areUsed(group, replication.storage), group.tuning());
         digests = new StateDigests<>(group, replica, machine.resultCodec());
         Stopwatch applies = meters.stopwatch(NodeMetrics.Listener::applied);
         applier = new Applier<>(group, replication.cache, replica, snapshots, digests, applies, this::publish);

@@ -7,6 +7,7 @@ import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftStatus;
 import io.github.reactiveraft.api.Role;
 import io.github.reactiveraft.api.StateMachine;
+import io.github.reactiveraft.api.internal.Limit;
 import io.github.reactiveraft.core.runtime.internal.execution.WatchedRun;
 import io.github.reactiveraft.core.runtime.internal.group.Backlog;
 import io.github.reactiveraft.core.runtime.internal.group.BlockingThreads;
@@ -38,10 +39,11 @@ import reactor.util.retry.Retry;
 final class QueryRounds<Q, R> {
 
     private static final Logger LOG = LoggerFactory.getLogger(QueryRounds.class);
-    private static final int ROUND_COUNT = 1_024;
     private static final int LEADER_ATTEMPTS = 3;
 
     private final GroupContext group;
+    private final int roundCount;
+    private final long turnNanos;
     private final @Nullable BlockingThreads blocking;
     private final StateMachine<?, Q, R> machine;
     private final @Nullable LeaderExecution execution;
@@ -67,6 +69,8 @@ final class QueryRounds<Q, R> {
 
     private QueryRounds(GroupContext group, StateMachine<?, Q, R> machine, Supplier<RaftStatus> statuses) {
         this.group = group;
+        this.roundCount = group.tuning().intOf(Limit.READS_PER_ROUND);
+        this.turnNanos = group.tuning().valueOf(Limit.TURN_TIME);
         this.blocking = group.threads() instanceof BlockingThreads threads ? threads : null;
         this.machine = machine;
         this.statuses = statuses;
@@ -123,8 +127,7 @@ final class QueryRounds<Q, R> {
         if (waiting.isEmpty()) {
             return Mono.empty();
         }
-        List<PendingRead.Query<?, ?>> reads =
-                waiting.stream().limit(ROUND_COUNT).toList();
+        List<PendingRead.Query<?, ?>> reads = waiting.stream().limit(roundCount).toList();
         Mono<List<Runnable>> round = execution == null
                 ? blockingRound(Objects.requireNonNull(blocking), reads)
                 : watchedRound(execution, reads);
@@ -238,7 +241,7 @@ final class QueryRounds<Q, R> {
             PendingRead.Query<?, ?> read = reads.get(ends.size());
             evaluated = read;
             ends.add(read.evaluate(index));
-        } while (ends.size() < reads.size() && group.time().nanos() - begunAt < BlockingThreads.TURN_NANOS);
+        } while (ends.size() < reads.size() && group.time().nanos() - begunAt < turnNanos);
         evaluated = null;
         source.remove();
         return ends;

@@ -1,6 +1,7 @@
 package io.github.reactiveraft.core.runtime.internal.role;
 
 import io.github.reactiveraft.api.RaftLimits;
+import io.github.reactiveraft.api.internal.Limit;
 import io.github.reactiveraft.api.model.EntryBatch;
 import io.github.reactiveraft.api.model.RaftRequest.AppendEntries;
 import io.github.reactiveraft.api.session.BatchPacing;
@@ -19,10 +20,8 @@ import reactor.core.publisher.SynchronousSink;
  */
 final class AppendBatcher {
 
-    /** So many requests may be in flight on any link. More follow only if they are full, or if the link is long. */
-    static final int FREE_COUNT = 8;
-
     private final RaftLimits limits;
+    private final int freeCount;
     private final LeaderContext leadership;
     private final LogCache log;
     private final FollowerProgress progress;
@@ -44,8 +43,9 @@ final class AppendBatcher {
             PeerRequestSizer size,
             CatchUpThrottle throttle,
             Runnable wake) {
+        this.freeCount = leadership.group().tuning().intOf(Limit.FREE_APPENDS);
         this.pacing = new BatchPacing(
-                FREE_COUNT, leadership.group().loop(), leadership.group().time()::nanos);
+                freeCount, leadership.group().loop(), leadership.group().time()::nanos);
         this.wake = wake;
         this.limits = leadership.group().limits();
         this.leadership = leadership;
@@ -64,7 +64,7 @@ final class AppendBatcher {
         if (size.isFullWith(progress.inFlightCount())) {
             return false;
         }
-        if (progress.inFlightCount() < FREE_COUNT) {
+        if (progress.inFlightCount() < freeCount) {
             return true;
         }
         pacing.latency(size.shortestNanos());

@@ -2,6 +2,7 @@ package io.github.reactiveraft.core.runtime.internal.role;
 
 import static reactor.core.publisher.Sinks.EmitFailureHandler.FAIL_FAST;
 
+import io.github.reactiveraft.api.internal.Limit;
 import io.github.reactiveraft.api.model.RaftRequest;
 import io.github.reactiveraft.api.model.RaftRequest.AppendEntries;
 import io.github.reactiveraft.core.protocol.RaftView;
@@ -15,13 +16,11 @@ import reactor.core.publisher.Sinks;
 /** The reasons to send one follower a heartbeat, each as a stream. None of them piles up. On the loop only. */
 final class HeartbeatSchedule {
 
-    /** The next command often comes within this time, and its entry brings the commit index along. */
-    private static final Duration COMMIT_DELAY = Duration.ofMillis(5);
-
     /** Under a steady load, a commit is announced at once this often, so that a heartbeat measures the link alone. */
     private static final long MEASURE_NANOS = Duration.ofSeconds(1).toNanos();
 
     private final GroupContext group;
+    private final Duration commitDelay;
     private final FollowerProgress progress;
     private final PeerRequestSizer size;
     private final Sinks.Many<Boolean> demands = Sinks.many().multicast().directBestEffort();
@@ -36,6 +35,7 @@ final class HeartbeatSchedule {
 
     HeartbeatSchedule(GroupContext group, FollowerProgress progress, PeerRequestSizer size) {
         this.group = group;
+        this.commitDelay = group.tuning().durationOf(Limit.COMMIT_DELAY);
         this.progress = progress;
         this.size = size;
         this.lastSent = group.time().nanos();
@@ -74,7 +74,7 @@ final class HeartbeatSchedule {
                 .onBackpressureLatest()
                 .concatMap(
                         index -> isUnsent(index)
-                                ? Mono.delay(COMMIT_DELAY, group.loop()).thenReturn(index)
+                                ? Mono.delay(commitDelay, group.loop()).thenReturn(index)
                                 : Mono.empty(),
                         0)
                 .filter(this::isUnsent)

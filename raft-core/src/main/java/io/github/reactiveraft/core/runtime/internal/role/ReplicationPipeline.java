@@ -2,6 +2,7 @@ package io.github.reactiveraft.core.runtime.internal.role;
 
 import static reactor.core.publisher.Sinks.EmitFailureHandler.FAIL_FAST;
 
+import io.github.reactiveraft.api.internal.Limit;
 import io.github.reactiveraft.api.model.RaftRequest.GetStatus;
 import io.github.reactiveraft.api.model.RaftRequest.InstallSnapshot;
 import io.github.reactiveraft.api.model.RaftResponse;
@@ -44,7 +45,7 @@ final class ReplicationPipeline {
         this.windowCount = group.limits().windowCount();
         var size = new PeerRequestSizer(
                 group.limits().batchBytes(),
-                Math.min(windowCount, AppendBatcher.FREE_COUNT),
+                Math.min(windowCount, group.tuning().intOf(Limit.FREE_APPENDS)),
                 group.timing(),
                 group.time());
         CatchUpThrottle throttle = leadership.log().catchUpThrottle();

@@ -1,5 +1,6 @@
 package io.github.reactiveraft.core.runtime.internal.state;
 
+import io.github.reactiveraft.api.internal.Limit;
 import io.github.reactiveraft.api.model.EntryBatch;
 import io.github.reactiveraft.api.model.EntryId;
 import io.github.reactiveraft.api.model.SnapshotMeta;
@@ -24,12 +25,12 @@ import reactor.core.publisher.Mono;
  */
 public final class Applier<C, R> {
 
-    private static final int SLICE_COUNT = 256;
-    private static final long SLICE_NANOS = Duration.ofMillis(1).toNanos();
     private static final int CLOCK_EVERY = 16;
     private static final Duration MEMORY_PAUSE = Duration.ofMillis(2);
 
     private final GroupContext group;
+    private final int sliceCount;
+    private final long sliceNanos;
     private final LogCache log;
     private final Replica<C, R> replica;
     private final SnapshotCatalog snapshots;
@@ -62,6 +63,8 @@ public final class Applier<C, R> {
             Stopwatch stopwatch,
             ObjLongConsumer<Applied<R>> output) {
         this.group = group;
+        this.sliceCount = group.tuning().intOf(Limit.APPLY_SLICE_ENTRIES);
+        this.sliceNanos = group.tuning().valueOf(Limit.APPLY_SLICE_TIME);
         this.log = log;
         this.replica = replica;
         this.snapshots = snapshots;
@@ -197,7 +200,7 @@ public final class Applier<C, R> {
     }
 
     private Mono<Slice> applyBlocking(EntryBatch available) {
-        int count = (int) Math.min(BlockingThreads.BATCH_COUNT, commitIndex - lastApplied);
+        int count = (int) Math.min(group.tuning().intOf(Limit.BLOCKING_BATCH_ENTRIES), commitIndex - lastApplied);
         int bytes = group.limits().batchBytes();
         EntryBatch entries = log.hasInMemory(lastApplied + 1)
                 ? log.fromMemory(lastApplied + 1, count, bytes)
@@ -242,16 +245,16 @@ public final class Applier<C, R> {
 
     /** Begins with these entries, and goes on with those in memory while the slice has room. */
     private Slice apply(EntryBatch available) {
-        long deadline = group.time().nanos() + SLICE_NANOS;
+        long deadline = group.time().nanos() + sliceNanos;
         int count = 0;
         long byteCount = 0;
         EntryBatch applied;
         do {
             EntryBatch next = count == 0 ? available : log.partFromMemory(lastApplied + 1);
-            applied = applyUntil(deadline, next.upTo(commitIndex).limit(SLICE_COUNT - count, Integer.MAX_VALUE));
+            applied = applyUntil(deadline, next.upTo(commitIndex).limit(sliceCount - count, Integer.MAX_VALUE));
             count += applied.count();
             byteCount += applied.byteCount();
-        } while (count < SLICE_COUNT
+        } while (count < sliceCount
                 && hasMore()
                 && log.hasInMemory(lastApplied + 1)
                 && group.time().nanos() < deadline);

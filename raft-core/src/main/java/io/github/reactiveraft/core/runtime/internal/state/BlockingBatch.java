@@ -1,11 +1,12 @@
 package io.github.reactiveraft.core.runtime.internal.state;
 
+import io.github.reactiveraft.api.internal.Limit;
+import io.github.reactiveraft.api.internal.Tuning;
 import io.github.reactiveraft.api.model.EntryBatch;
 import io.github.reactiveraft.api.model.RaftResponse.Digest;
 import io.github.reactiveraft.api.spi.NodeTime;
 import io.github.reactiveraft.core.replicated.Applied;
 import io.github.reactiveraft.core.replicated.Replica;
-import io.github.reactiveraft.core.runtime.internal.group.BlockingThreads;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ObjLongConsumer;
@@ -33,6 +34,7 @@ final class BlockingBatch<R> {
 
     /** On the state thread; returns the last index. A batch ends where a digest is due, which looks at the state. */
     long apply() {
+        long turnNanos = Tuning.of(time).valueOf(Limit.TURN_TIME);
         long begunAt = time.nanos();
         long index = entries.firstIndex() - 1;
         boolean isDigestDue;
@@ -40,7 +42,7 @@ final class BlockingBatch<R> {
             Applied<R> applied = replica.apply(entries, ++index);
             outcomes.add(applied);
             isDigestDue = digests.isDueAfter(entries, index, applied);
-        } while (index < entries.lastIndex() && !isDigestDue && time.nanos() - begunAt < BlockingThreads.TURN_NANOS);
+        } while (index < entries.lastIndex() && !isDigestDue && time.nanos() - begunAt < turnNanos);
         replica.endBatch();
         entries = entries.upTo(index);
         digest = isDigestDue ? digests.take() : null;

@@ -3,6 +3,7 @@ package io.github.reactiveraft.core.runtime.internal.state;
 import static reactor.core.publisher.Sinks.EmitFailureHandler.FAIL_FAST;
 
 import io.github.reactiveraft.api.SnapshotPolicy;
+import io.github.reactiveraft.api.internal.Limit;
 import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.api.model.SnapshotMeta;
 import io.github.reactiveraft.api.spi.SnapshotWriter;
@@ -30,9 +31,8 @@ import reactor.core.publisher.Sinks;
  */
 public final class SnapshotTaker {
 
-    private static final int SLICE_BYTES = 256 * 1024;
-
     private final GroupContext group;
+    private final int sliceBytes;
     private final GroupStorage storage;
     private final Replica<?, ?> replica;
     private final LongFunction<Membership> memberships;
@@ -65,6 +65,7 @@ public final class SnapshotTaker {
             LongSupplier lowestOffer,
             Throttle throttle) {
         this.group = group;
+        this.sliceBytes = group.tuning().intOf(Limit.SNAPSHOT_SLICE_BYTES);
         this.storage = storage;
         this.replica = replica;
         this.memberships = memberships;
@@ -237,7 +238,7 @@ public final class SnapshotTaker {
     /** However large a chunk is, a write of the log waits for one slice only. */
     private Flux<Void> inSlices(ByteBuffer chunk, SnapshotWriter writer) {
         return storage.onIo(() -> {
-                    int length = Math.min(chunk.remaining(), SLICE_BYTES);
+                    int length = Math.min(chunk.remaining(), sliceBytes);
                     writer.write(chunk.slice(chunk.position(), length));
                     chunk.position(chunk.position() + length);
                     return length;

@@ -21,6 +21,7 @@ final class TopicCursor<R> {
     private final ChangeRing<R> ring;
     private final TopicIndex<R> index;
     private final Executor loop;
+    private final int sliceCount;
     private final FluxSink<TopicEvent<R>> sink;
     /** Whether a task that emits changes is queued on the loop. */
     private final AtomicBoolean isScheduled = new AtomicBoolean();
@@ -46,7 +47,9 @@ final class TopicCursor<R> {
             ChangeRing<R> ring,
             TopicIndex<R> index,
             Executor loop,
+            int sliceCount,
             FluxSink<TopicEvent<R>> sink) {
+        this.sliceCount = sliceCount;
         this.topic = topic;
         this.range = range;
         this.ring = ring;
@@ -104,7 +107,7 @@ final class TopicCursor<R> {
                         "The change at index " + next.position().index() + " may belong to any topic: correct topicOf,"
                                 + " or read the state and watch behind it. topicOf failed with " + next.failure(),
                         null));
-            } else if (count == WatchCursor.SLICE_COUNT) {
+            } else if (count == sliceCount) {
                 isBetweenSlices = true;
                 requested();
             } else {

@@ -3,6 +3,8 @@ package io.github.reactiveraft.core.runtime.internal.watch;
 import io.github.reactiveraft.api.Change;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.WatchPosition;
+import io.github.reactiveraft.api.internal.Limit;
+import io.github.reactiveraft.api.internal.Tuning;
 import io.github.reactiveraft.api.session.TopicRange;
 import io.github.reactiveraft.api.spi.TopicEvent;
 import java.util.LinkedHashMap;
@@ -68,7 +70,9 @@ final class TopicWatchers<R> {
     /** @param name of a topic, or of a {@link TopicRange} */
     void enter(String name, WatchPosition after, boolean withBookmarks, FluxSink<TopicEvent<R>> sink) {
         String topic = TopicRange.topicOf(name);
-        TopicCursor<R> cursor = new TopicCursor<>(topic, TopicRange.parse(name), after, ring, index, loop, sink);
+        int sliceCount = Tuning.of(timers).intOf(Limit.WATCH_SLICE_CHANGES);
+        TopicCursor<R> cursor =
+                new TopicCursor<>(topic, TopicRange.parse(name), after, ring, index, loop, sliceCount, sink);
         all.add(cursor);
         byTopic.computeIfAbsent(topic, first -> new CursorsOfTopic<>()).add(cursor);
         count = all.size();

@@ -9,11 +9,9 @@ import reactor.core.publisher.FluxSink;
 /** One watcher's place in the ring; takes no more memory if it is slow. On the loop only, unless a method says so. */
 final class WatchCursor<R> {
 
-    /** A watcher that is far behind gets this many changes at a time, so that it does not hold up the loop. */
-    static final int SLICE_COUNT = 32;
-
     private final ChangeRing<R> ring;
     private final Executor loop;
+    private final int sliceCount;
     private final FluxSink<Change<R>> sink;
     /** Whether a task that emits changes is queued on the loop. */
     private final AtomicBoolean isScheduled = new AtomicBoolean();
@@ -24,7 +22,8 @@ final class WatchCursor<R> {
     private long place;
 
     /** @param from an index that is available or yet to come */
-    WatchCursor(ChangeRing<R> ring, Executor loop, FluxSink<Change<R>> sink, long from) {
+    WatchCursor(ChangeRing<R> ring, Executor loop, FluxSink<Change<R>> sink, long from, int sliceCount) {
+        this.sliceCount = sliceCount;
         this.ring = ring;
         this.loop = loop;
         this.sink = sink;
@@ -63,7 +62,7 @@ final class WatchCursor<R> {
 
     private void emit() {
         for (int count = 0; sink.requestedFromDownstream() > 0 && !sink.isCancelled() && moveToNext(); count++) {
-            if (count == SLICE_COUNT) {
+            if (count == sliceCount) {
                 requested();
                 return;
             }

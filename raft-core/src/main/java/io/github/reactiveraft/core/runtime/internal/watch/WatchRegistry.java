@@ -4,6 +4,8 @@ import io.github.reactiveraft.api.Change;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.WatchPosition;
+import io.github.reactiveraft.api.internal.Limit;
+import io.github.reactiveraft.api.internal.Tuning;
 import io.github.reactiveraft.api.model.SnapshotMeta;
 import io.github.reactiveraft.api.session.Topics;
 import io.github.reactiveraft.api.spi.TopicEvent;
@@ -33,6 +35,7 @@ public final class WatchRegistry<R> {
     private final NodeId self;
     private final ChangeRing<R> ring;
     private final Executor loop;
+    private final int sliceCount;
     private final Mono<Void> caughtUp;
     private final Set<WatchCursor<R>> cursors = new LinkedHashSet<>();
     private final TopicWatchers<R> topics;
@@ -67,6 +70,7 @@ public final class WatchRegistry<R> {
         this.start = start;
         this.ring = ring;
         this.loop = loop;
+        this.sliceCount = Tuning.of(timers).intOf(Limit.WATCH_SLICE_CHANGES);
         this.caughtUp = caughtUp;
         this.topics = new TopicWatchers<>(ring, changeTopics, loop, timers, this::compacted);
         this.lastApplied = ring.lastIndex();
@@ -196,7 +200,7 @@ public final class WatchRegistry<R> {
     }
 
     private WatchCursor<R> add(FluxSink<Change<R>> sink, long fromIndex, int seenCount) {
-        WatchCursor<R> cursor = new WatchCursor<>(ring, loop, sink, fromIndex);
+        WatchCursor<R> cursor = new WatchCursor<>(ring, loop, sink, fromIndex, sliceCount);
         cursor.skip(seenCount);
         cursors.add(cursor);
         cursorCount = cursors.size();

@@ -129,7 +129,7 @@ class BatchForwardingTest {
     }
 
     private static Forwarded answer(BatchOutcome... outcomes) {
-        return ForwardedAnswers.done(ForwardedBatch.encodeOutcomes(List.of(outcomes)), 77);
+        return ForwardedAnswers.done(ForwardedBatch.encodeOutcomes(List.of(outcomes), Integer.MAX_VALUE), 77);
     }
 
     private void submit(int count) {

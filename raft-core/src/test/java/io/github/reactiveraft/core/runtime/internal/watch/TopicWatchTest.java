@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.WatchPosition;
+import io.github.reactiveraft.api.internal.Limit;
+import io.github.reactiveraft.api.internal.Tuning;
 import io.github.reactiveraft.api.spi.TopicEvent;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -97,7 +99,7 @@ class TopicWatchTest extends WatchFixture {
     void largeCommandIsEmittedInSlices() {
         Client client = watch("1", 1, ALL);
         watches.applied(1, changes(1, LongStream.range(100, 200).toArray()));
-        assertThat(client.seen).hasSize(WatchCursor.SLICE_COUNT);
+        assertThat(client.seen).hasSize(Tuning.PRODUCTION.intOf(Limit.WATCH_SLICE_CHANGES));
 
         runAll();
 
