@@ -211,7 +211,7 @@ final class ClusterRun {
     }
 
     boolean isOwner() {
-        return Thread.currentThread() == owner;
+        return simulation.isOwnThread();
     }
 
     /** Looks, now and every few milliseconds of virtual time, until there is something. */

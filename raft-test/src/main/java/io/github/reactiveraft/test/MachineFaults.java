@@ -1,6 +1,7 @@
 package io.github.reactiveraft.test;
 
 import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.test.sim.CodeTimes;
 import io.github.reactiveraft.test.sim.Fault;
 import io.github.reactiveraft.test.sim.SimMachine;
 import io.github.reactiveraft.test.sim.SimMachines;
@@ -92,6 +93,11 @@ final class MachineFaults {
         requireDelay(longestDelay);
         noteIf(isUp() && !longestDelay.isZero(), Fault.SLOW_NODE);
         machine.process().ifPresent(process -> process.slow(longestDelay));
+    }
+
+    void codeTimes(CodeTimes times) {
+        onDisturbed();
+        machine.codeTimes(times);
     }
 
     void slowLinkTo(MachineFaults other, Duration delay) {

@@ -5,8 +5,11 @@ import io.github.reactiveraft.api.SnapshotPolicy;
 import io.github.reactiveraft.api.spi.LogStorage;
 import io.github.reactiveraft.core.storage.StorageSettings;
 import io.github.reactiveraft.test.sim.ClusterSpec;
+import io.github.reactiveraft.test.sim.CodeTimes;
 import io.github.reactiveraft.test.sim.NetworkModel;
 import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +35,7 @@ public final class RaftClusterSpec {
     private Consumer<RaftSettings.Spec> settings = spec -> {};
     private boolean checksSnapshots;
     private @Nullable Duration probation;
+    private @Nullable CodeTimes codeTimes;
     private boolean handsOverWhenSlow = true;
 
     RaftClusterSpec() {}
@@ -175,6 +179,21 @@ public final class RaftClusterSpec {
     public RaftClusterSpec handOverWhenSlow(boolean isOn) {
         this.handsOverWhenSlow = isOn;
         return this;
+    }
+
+    /**
+     * Sets how long the calls to the state machine take on all nodes; by default, they take no time. It also gives the
+     * simulation the thread pools of production, even with {@link CodeTimes#none}: a service's handlers run beside the
+     * node's other work, and the blocking effects of all workers share 20 threads. Such code, and the operators that
+     * follow it, then run on other threads than the test's, but never at the same time as it.
+     */
+    public RaftClusterSpec codeTimes(CodeTimes times) {
+        this.codeTimes = Objects.requireNonNull(times, "times");
+        return this;
+    }
+
+    Optional<CodeTimes> codeTimes() {
+        return Optional.ofNullable(codeTimes);
     }
 
     Duration limit() {

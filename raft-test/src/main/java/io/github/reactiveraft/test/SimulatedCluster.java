@@ -1,6 +1,7 @@
 package io.github.reactiveraft.test;
 
 import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.test.sim.CodeTimes;
 import io.github.reactiveraft.test.sim.Fault;
 import io.github.reactiveraft.test.sim.Firewall;
 import io.github.reactiveraft.test.sim.NetworkModel;
@@ -39,6 +40,7 @@ public abstract class SimulatedCluster {
         this.driver = new TimeDriver(run, spec.limit());
         this.chaos = new Chaos(this, cluster.simulation().random("chaos"), spec.hasDisks());
         this.checksSnapshots = spec.checksSnapshots();
+        spec.codeTimes().ifPresent(times -> cluster.machines().forEach(machine -> machine.codeTimes(times)));
     }
 
     /**
@@ -114,6 +116,60 @@ public abstract class SimulatedCluster {
                 .filter(id -> id.value().equals(name))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("There is no node " + name + ", only " + all));
+    }
+
+    /**
+     * Gives each message from a node or client to another one a random delay within these bounds. The opposite
+     * direction is not affected. {@link #heal} ends it.
+     *
+     * @param from the name of a node, or of a client that was created before; likewise {@code to}
+     * @throws IllegalArgumentException if there is no such link, or unless the delays are zero or more and in this
+     *     order
+     */
+    public void varyDelay(String from, String to, Duration shortest, Duration longest) {
+        run.requireOwner();
+        if (shortest.isNegative() || shortest.compareTo(longest) > 0) {
+            throw new IllegalArgumentException(
+                    "The delays are zero or more, and the shortest comes first, but they are " + shortest + " and "
+                            + longest);
+        }
+        cluster.network().link(NodeId.of(from), NodeId.of(to)).slow(shortest, longest.minus(shortest));
+        machines.forEach(MachineFaults::onDisturbed);
+    }
+
+    /**
+     * Sets how long the calls to the state machines of one node take from now on, also after its restart. See
+     * {@link RaftClusterSpec#codeTimes}.
+     *
+     * @throws IllegalArgumentException if no node has this name
+     */
+    public void codeTimes(String node, CodeTimes times) {
+        NodeId id = nodeNamed(node);
+        machines.stream().filter(machine -> machine.id().equals(id)).forEach(machine -> machine.codeTimes(times));
+    }
+
+    /**
+     * Lets the code that calls this take so long in virtual time, as a computation or a blocking call would. Use it in
+     * place of a sleep, for example in the stub of a payment provider that an effect calls. The simulated thread does
+     * nothing else meanwhile, and the call is not interrupted. Effects and handlers have threads of their own only if
+     * {@link RaftClusterSpec#codeTimes} is set.
+     *
+     * @throws IllegalArgumentException unless it is zero to one day
+     * @throws IllegalStateException if the test itself calls it, and not code that the cluster runs
+     */
+    public void spend(Duration time) {
+        cluster.simulation().spend(time);
+    }
+
+    /**
+     * Creates a pool of so many threads in this cluster's virtual time, for blocking calls that {@link #spend} time. It
+     * suits {@code subscribeOn}, and the {@code blockingScheduler} of the recipes. It takes no delayed tasks.
+     *
+     * @throws IllegalArgumentException if the count is less than 1
+     */
+    public Scheduler pool(int threadCount) {
+        run.requireOwner();
+        return cluster.simulation().pool(threadCount);
     }
 
     /** Ends all partitions, blocked connections, and slow or narrow links. */
@@ -285,6 +341,7 @@ public abstract class SimulatedCluster {
     /** Time must not move afterwards. */
     void release() {
         driver.close();
+        cluster.simulation().endPoolTasks();
     }
 
     /** What a failure of the test should show as well; one of the run itself does so already. */

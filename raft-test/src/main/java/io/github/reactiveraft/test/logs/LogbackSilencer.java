@@ -5,6 +5,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.turbo.TurboFilter;
 import ch.qos.logback.core.spi.FilterReply;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.ILoggerFactory;
@@ -17,12 +18,13 @@ final class LogbackSilencer extends TurboFilter implements NodeLogs.Quiet {
     private static final String NODES = "io.github.reactiveraft";
     private static final String DROPPED_ERRORS = "reactor.core.publisher.Operators";
 
-    private final Thread thread = Thread.currentThread();
+    private final BooleanSupplier isOwnThread;
     private final LoggerContext logback;
     private final Consumer<String> lines;
 
     /** @param loggers are Logback's; only this class knows it, so that others need not have it */
-    LogbackSilencer(ILoggerFactory loggers, Consumer<String> lines) {
+    LogbackSilencer(ILoggerFactory loggers, BooleanSupplier isOwnThread, Consumer<String> lines) {
+        this.isOwnThread = isOwnThread;
         this.logback = (LoggerContext) loggers;
         this.lines = lines;
     }
@@ -50,7 +52,7 @@ final class LogbackSilencer extends TurboFilter implements NodeLogs.Quiet {
             @Nullable Throwable thrown) {
         boolean isOfANode =
                 logger.getName().startsWith(NODES) || logger.getName().equals(DROPPED_ERRORS);
-        if (Thread.currentThread() != thread || !isOfANode) {
+        if (!isOwnThread.getAsBoolean() || !isOfANode) {
             return FilterReply.NEUTRAL;
         }
         if (!level.isGreaterOrEqual(Level.INFO)) {

@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.slf4j.ILoggerFactory;
 import org.slf4j.LoggerFactory;
@@ -37,10 +38,19 @@ public final class NodeLogs {
 
     /** @param line what the beginning of a line is to be: who logs it, and when */
     public NodeLogs(Supplier<Author> line) {
+        this(line, isThread(Thread.currentThread()));
+    }
+
+    /** Keeps the lines of all threads for which the condition is true. */
+    public NodeLogs(Supplier<Author> line, BooleanSupplier isOwnThread) {
         ILoggerFactory loggers = LoggerFactory.getILoggerFactory();
         quiet = loggers.getClass().getName().equals("ch.qos.logback.classic.LoggerContext")
-                ? new LogbackSilencer(loggers, text -> add(line.get(), text))
+                ? new LogbackSilencer(loggers, isOwnThread, text -> add(line.get(), text))
                 : new Loud();
+    }
+
+    private static BooleanSupplier isThread(Thread own) {
+        return () -> Thread.currentThread().equals(own);
     }
 
     /** Who logs something, and at which time. */

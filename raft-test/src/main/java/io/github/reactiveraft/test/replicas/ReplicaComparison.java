@@ -4,6 +4,7 @@ import io.github.reactiveraft.api.ApplyContext;
 import io.github.reactiveraft.api.BlockingStateMachine;
 import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.FileStateMachine;
+import io.github.reactiveraft.api.ForwardingStateMachine;
 import io.github.reactiveraft.api.LeaderExecution;
 import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.api.model.Bytes;
@@ -97,13 +98,28 @@ public final class ReplicaComparison<C, Q, R> {
 
     /** Adds a replica that has applied nothing yet. Its node must use the returned state machine. */
     public ComparedMachine<C, Q, R> join(String name, StateMachine<C, Q, R> machine) {
+        return join(name, machine, handler -> {});
+    }
+
+    /** The same, with a listener that gets the name of each handler of a service before it runs. */
+    public ComparedMachine<C, Q, R> join(String name, StateMachine<C, Q, R> machine, Consumer<String> beforeHandler) {
         ComparedMachine<C, Q, R> joining = new ComparedMachine<>(this, name, machine, points.get(0));
         standing.add(joining);
         execution = machine.leaderExecution().orElse(execution);
         hasFiles |= machine instanceof FileStateMachine;
         blocks |= machine instanceof BlockingStateMachine;
-        if (machine instanceof ServiceMachine service) {
-            service.inspectWith(handlers);
+        StateMachine<?, ?, ?> inner = machine;
+        while (inner instanceof ForwardingStateMachine<?, ?, ?> wrapper) {
+            inner = wrapper.wrapped();
+        }
+        if (inner instanceof ServiceMachine service) {
+            boolean isChecked = machine instanceof ServiceMachine;
+            service.inspectWith((handler, source, call, transactions) -> {
+                if (isChecked) {
+                    handlers.inspect(handler, source, call, transactions);
+                }
+                beforeHandler.accept(handler);
+            });
         }
         return joining;
     }

@@ -13,8 +13,9 @@ class ObservedBlockingMachine<C, Q, R> extends ObservedStateMachine<C, Q, R> imp
     private final BlockingStateMachine<C, Q, R> machine;
     private final Consumer<Throwable> failures;
 
-    ObservedBlockingMachine(BlockingStateMachine<C, Q, R> machine, Listener<C> listener, Consumer<Throwable> failures) {
-        super(machine, listener, failures);
+    ObservedBlockingMachine(
+            BlockingStateMachine<C, Q, R> machine, CodeTimer code, Listener<C> listener, Consumer<Throwable> failures) {
+        super(machine, code, listener, failures);
         this.machine = machine;
         this.failures = failures;
     }
@@ -37,7 +38,18 @@ class ObservedBlockingMachine<C, Q, R> extends ObservedStateMachine<C, Q, R> imp
 
     @Override
     public Optional<QueryView<Q, R>> openView() {
-        return machine.openView();
+        return machine.openView().map(view -> new QueryView<Q, R>() {
+            @Override
+            public R query(Q query) {
+                code.onQuery();
+                return view.query(query);
+            }
+
+            @Override
+            public void close() {
+                view.close();
+            }
+        });
     }
 
     @Override

@@ -25,9 +25,10 @@ final class ObservedFileMachine<C, Q, R> extends ObservedBlockingMachine<C, Q, R
     ObservedFileMachine(
             FileStateMachine<C, Q, R> store,
             ComparedMachine<C, Q, R> compared,
+            CodeTimer code,
             Listener<C> listener,
             Consumer<Throwable> failures) {
-        super(compared, listener, failures);
+        super(compared, code, listener, failures);
         this.store = store;
         this.compared = compared;
         this.failures = failures;
@@ -48,6 +49,7 @@ final class ObservedFileMachine<C, Q, R> extends ObservedBlockingMachine<C, Q, R
     /** An exception here would cost the node a snapshot and nothing else, so that nobody might ever see it. */
     @Override
     public void checkpoint(Path directory) throws IOException {
+        code.onSnapshotWork();
         try {
             if (packed == null) {
                 store.checkpoint(directory);

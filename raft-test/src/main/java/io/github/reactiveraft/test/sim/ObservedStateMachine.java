@@ -22,6 +22,7 @@ import reactor.core.publisher.Mono;
  */
 class ObservedStateMachine<C, Q, R> extends ForwardingMachine<C, Q, R> {
 
+    final CodeTimer code;
     private final StateMachine<C, Q, R> machine;
     private final Listener<C> listener;
     private final Consumer<Throwable> failures;
@@ -33,8 +34,10 @@ class ObservedStateMachine<C, Q, R> extends ForwardingMachine<C, Q, R> {
     }
 
     /** @param failures hears what the machine throws before its node does, which is about to stop */
-    ObservedStateMachine(StateMachine<C, Q, R> machine, Listener<C> listener, Consumer<Throwable> failures) {
+    ObservedStateMachine(
+            StateMachine<C, Q, R> machine, CodeTimer code, Listener<C> listener, Consumer<Throwable> failures) {
         super(machine);
+        this.code = code;
         this.machine = machine;
         this.listener = listener;
         this.failures = failures;
@@ -42,6 +45,7 @@ class ObservedStateMachine<C, Q, R> extends ForwardingMachine<C, Q, R> {
 
     @Override
     public R apply(C command, ApplyContext<R> context) {
+        code.onApply();
         ByteBuffer payload = ByteBuffer.wrap(machine.commandCodec().encode(command));
         listener.onApply(new EntryId(context.term(), context.index()), command, payload);
         try {
@@ -51,6 +55,12 @@ class ObservedStateMachine<C, Q, R> extends ForwardingMachine<C, Q, R> {
                     "The state machine threw at index " + context.index() + ": " + thrown, thrown));
             throw thrown;
         }
+    }
+
+    @Override
+    public R query(Q query) {
+        code.onQuery();
+        return machine.query(query);
     }
 
     /** Sets who hears the time of the next wake-up, whenever the node asks for it. */
@@ -79,7 +89,8 @@ class ObservedStateMachine<C, Q, R> extends ForwardingMachine<C, Q, R> {
     /** An error here would cost the node a snapshot and nothing else, so that nobody might ever see it. */
     @Override
     public Publisher<ByteBuffer> snapshot() {
-        return captured().doOnError(this::onSnapshotFailed);
+        code.onSnapshotWork();
+        return captured().doFirst(code::onSnapshotWork).doOnError(this::onSnapshotFailed);
     }
 
     private Flux<ByteBuffer> captured() {
@@ -96,6 +107,6 @@ class ObservedStateMachine<C, Q, R> extends ForwardingMachine<C, Q, R> {
 
     @Override
     public Mono<Void> restore(Flux<ByteBuffer> chunks) {
-        return machine.restore(chunks);
+        return machine.restore(chunks).doFirst(code::onSnapshotWork);
     }
 }

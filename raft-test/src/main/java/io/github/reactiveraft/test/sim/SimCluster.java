@@ -313,6 +313,7 @@ public final class SimCluster<C, Q, R> extends SimMachines implements AutoClosea
     /** Closes the stores of a {@code FileStateMachine} and deletes their directories. Time must not move afterwards. */
     @Override
     public void close() {
+        simulation().endPoolTasks();
         try (replays) {
             nodes.forEach(SimNode::closeStore);
         }

@@ -129,7 +129,7 @@ public final class SimGroup {
     /** For one start of a replica. The cast is safe, because commands only pass between replicas of one group. */
     @SuppressWarnings("unchecked")
     <C, Q, R> StateMachine<C, Q, R> machine(
-            NodeId node, Supplier<StateMachine<C, Q, R>> machines, Consumer<Throwable> failures) {
+            NodeId node, CodeTimer code, Supplier<StateMachine<C, Q, R>> machines, Consumer<Throwable> failures) {
         StateMachine<C, Q, R> own = machines.get();
         if (comparison == null) {
             comparison = new ReplicaComparison<>(machines, observer::fail);
@@ -137,7 +137,8 @@ public final class SimGroup {
         if (isImported) {
             comparison.beginWithBackup();
         }
-        ComparedMachine<C, Q, R> compared = ((ReplicaComparison<C, Q, R>) comparison).join("on " + node, own);
+        ComparedMachine<C, Q, R> compared =
+                ((ReplicaComparison<C, Q, R>) comparison).join("on " + node, own, code::onHandler);
         onEnded(node);
         replicas.put(node, compared);
         if (checks.isLost(node)) {
@@ -150,11 +151,11 @@ public final class SimGroup {
         Consumer<Throwable> thrown = failures.andThen(cause -> onEnded(node));
         ObservedStateMachine<C, Q, R> observed;
         if (own instanceof FileStateMachine<C, Q, R> withFiles) {
-            observed = new ObservedFileMachine<>(withFiles, compared, listener, thrown);
+            observed = new ObservedFileMachine<>(withFiles, compared, code, listener, thrown);
         } else if (own instanceof BlockingStateMachine) {
-            observed = new ObservedBlockingMachine<>(compared, listener, thrown);
+            observed = new ObservedBlockingMachine<>(compared, code, listener, thrown);
         } else {
-            observed = new ObservedStateMachine<>(compared, listener, thrown);
+            observed = new ObservedStateMachine<>(compared, code, listener, thrown);
         }
         observed.onWakeup(next -> timer.onWakeup(node, next));
         return observed;

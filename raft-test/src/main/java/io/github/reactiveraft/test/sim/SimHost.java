@@ -94,7 +94,10 @@ public final class SimHost extends SimMachine {
     private StateMachine<?, ?, ?> machine(SimProcess of, GroupId id, Function<GroupId, StateMachine<?, ?, ?>> kind) {
         SimGroup group = cluster.group(id);
         StateMachine<?, ?, ?> observed = group.machine(
-                id(), () -> (StateMachine<Object, Object, Object>) kind.apply(id), cause -> onFailed(of, id, cause));
+                id(),
+                code(),
+                () -> (StateMachine<Object, Object, Object>) kind.apply(id),
+                cause -> onFailed(of, id, cause));
         if (observed instanceof FileStateMachine) {
             IllegalArgumentException refusal = new IllegalArgumentException(
                     "Simulated hosts do not run a FileStateMachine: test it in a RaftCluster");

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 public abstract class SimMachine {
     private final SimNetwork network;
     private final NodeId id;
+    private final CodeTimer code;
     private @Nullable SimProcess process;
     private @Nullable Throwable failure;
     private int startCount;
@@ -19,6 +20,7 @@ public abstract class SimMachine {
     SimMachine(SimNetwork network, NodeId id) {
         this.network = network;
         this.id = id;
+        this.code = new CodeTimer(network.simulation(), id);
     }
 
     /** The name of the node or host. */
@@ -54,6 +56,19 @@ public abstract class SimMachine {
             network.faults().onFault(isPowerCut ? Fault.POWER_CUT : Fault.CRASH, id);
             endProcess(isPowerCut);
         }
+    }
+
+    /**
+     * Sets how long the calls to this machine's state machines take from now on, also after a restart. From then on,
+     * the simulation has the thread pools of production.
+     */
+    public void codeTimes(CodeTimes times) {
+        code.use(Objects.requireNonNull(times, "times"));
+        network.simulation().usePools();
+    }
+
+    CodeTimer code() {
+        return code;
     }
 
     /** Makes this machine's disks full if the argument is true, and makes space available again if it is false. */

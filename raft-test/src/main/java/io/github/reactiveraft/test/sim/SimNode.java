@@ -80,7 +80,7 @@ final class SimNode<C, Q, R> extends SimMachine {
     }
 
     private RaftServer<C, Q, R> server() {
-        StateMachine<C, Q, R> observed = group.machine(id(), machines, cluster.simulation()::fail);
+        StateMachine<C, Q, R> observed = group.machine(id(), code(), machines, cluster.simulation()::fail);
         if (observed instanceof ObservedFileMachine<C, Q, R> withFiles) {
             store = withFiles;
         }

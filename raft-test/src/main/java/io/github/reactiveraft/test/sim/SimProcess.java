@@ -1,10 +1,13 @@
 package io.github.reactiveraft.test.sim;
 
+import io.github.reactiveraft.api.internal.Limit;
 import io.github.reactiveraft.api.spi.NodeTime;
 import io.github.reactiveraft.core.RaftServer;
+import io.github.reactiveraft.core.runtime.internal.group.SimulatedProcess;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -33,8 +36,9 @@ public final class SimProcess {
     private final IoSchedulerHost machine;
     private final SimScheduler loop;
     private final SimScheduler io;
-    private final Scheduler state;
+    private final SimScheduler state;
     private final Scheduler queries;
+    private final NodeTime resources = new Resources();
     private final RandomGenerator fileWork;
     private final List<Runnable> mourners = new ArrayList<>();
     private final Disposable.Swap repeatedPauses = Disposables.swap();
@@ -65,7 +69,7 @@ public final class SimProcess {
         return node.schedulers(loop, io).stateMachineSchedulers(state, queries);
     }
 
-    /** The scheduler for the event loop and timers. Its tasks take no time. */
+    /** The scheduler for the event loop and timers. Its tasks take only the time that they spend. */
     public Scheduler loop() {
         return loop;
     }
@@ -77,7 +81,7 @@ public final class SimProcess {
 
     /** The clock of this process. */
     public NodeTime time() {
-        return host.clock();
+        return resources;
     }
 
     /** Freezes this process, like a long garbage collection, until {@link #resume}. */
@@ -235,6 +239,7 @@ public final class SimProcess {
     public void kill() {
         if (isAlive()) {
             scope.dispose();
+            simulation.quietly(() -> simulation.poolThreads().abandon(TaskScope::isDisposed));
             List.copyOf(mourners).forEach(Runnable::run);
         }
     }
@@ -247,5 +252,38 @@ public final class SimProcess {
     @Override
     public String toString() {
         return name;
+    }
+
+    private final class Resources implements SimulatedProcess {
+        @Override
+        public long nanos() {
+            return host.clock().nanos();
+        }
+
+        @Override
+        public long logNanos() {
+            return host.clock().logNanos();
+        }
+
+        @Override
+        public long wallMillis() {
+            return host.clock().wallMillis();
+        }
+
+        @Override
+        public long valueOf(Limit limit) {
+            return simulation.tuning().valueOf(limit);
+        }
+
+        @Override
+        public Executor handlerPool(Executor fallback) {
+            return loop.pool(Integer.MAX_VALUE, true).orElse(fallback);
+        }
+
+        /** Its tasks call the test kit's checks and callers' code, which expect the simulation's own thread. */
+        @Override
+        public Executor newPool(int threadCount, Executor fallback) {
+            return state.pool(threadCount, false).orElse(fallback);
+        }
     }
 }

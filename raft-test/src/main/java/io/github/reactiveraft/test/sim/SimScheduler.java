@@ -1,5 +1,7 @@
 package io.github.reactiveraft.test.sim;
 
+import io.github.reactiveraft.api.internal.Limit;
+import io.github.reactiveraft.api.internal.Tuning;
 import io.github.reactiveraft.tables.internal.client.RunningEffects;
 import io.github.reactiveraft.tables.internal.client.SkippingScheduler;
 import java.util.ArrayDeque;
@@ -11,17 +13,20 @@ import reactor.core.Disposable;
 import reactor.core.Disposables;
 import reactor.core.Exceptions;
 import reactor.core.scheduler.Scheduler;
+import reactor.core.scheduler.Schedulers;
 
 /**
  * One thread's worth of virtual time: tasks run one after the other, first in, first out. A task without service time
  * runs at the instant it is due. One with service time runs when that time is over, counted from when it is due and the
- * tasks before it are done, like a blocking call of which nothing is seen until it returns. While the host is paused
- * nothing runs.
+ * tasks before it are done, like a blocking call of which nothing is seen until it returns. A task that
+ * {@link Simulation#spend spends} time holds up the later ones. While the host is paused nothing runs.
  *
  * <p>After {@link #dispose} it refuses tasks, as Reactor asks for. When its process was killed it swallows them: nobody
  * is left there who could be told.
  */
-final class SimScheduler implements SkippingScheduler {
+final class SimScheduler implements SkippingScheduler, Tuning {
+    /** As many as the shared pool for blocking calls has on two processors. */
+    private static final int EFFECT_THREAD_COUNT = 20;
 
     private final Simulation simulation;
     private final SchedulerHost host;
@@ -30,6 +35,7 @@ final class SimScheduler implements SkippingScheduler {
     private final LongSupplier serviceTime;
     private final Deque<QueuedTask> waiting = new ArrayDeque<>();
     private final RunningEffects runningEffects = new RunningEffects();
+    private @Nullable Scheduler effectThreads;
     private boolean isServing;
     private boolean isWakePlanned;
 
@@ -89,6 +95,24 @@ final class SimScheduler implements SkippingScheduler {
         return simulation.pollScheduler();
     }
 
+    /** A pool on the same host. Like a sibling, it takes no new queue number. */
+    SimPool pool(int threadCount, boolean hasRealThreads) {
+        return new SimPool(simulation, host, queue, threadCount, hasRealThreads);
+    }
+
+    @Override
+    public Scheduler effectThreads() {
+        if (effectThreads == null && simulation.hasPools()) {
+            effectThreads = Schedulers.fromExecutor(pool(EFFECT_THREAD_COUNT, true));
+        }
+        return effectThreads == null ? this : effectThreads;
+    }
+
+    @Override
+    public long valueOf(Limit limit) {
+        return simulation.tuning().valueOf(limit);
+    }
+
     @Override
     public RunningEffects runningEffects() {
         return runningEffects;
@@ -136,6 +160,10 @@ final class SimScheduler implements SkippingScheduler {
         try {
             while (!waiting.isEmpty() && isDone()) {
                 waiting.remove().run();
+                if (simulation.hasSpentTime()) {
+                    isWakePlanned = true;
+                    wakeAt(simulation.nanos());
+                }
             }
         } finally {
             isServing = false;

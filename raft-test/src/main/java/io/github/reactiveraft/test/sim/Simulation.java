@@ -1,5 +1,6 @@
 package io.github.reactiveraft.test.sim;
 
+import io.github.reactiveraft.api.internal.Tuning;
 import io.github.reactiveraft.api.session.SignalTurn;
 import io.github.reactiveraft.test.logs.NodeLogs;
 import io.github.reactiveraft.test.replicas.ReplicasDiffer;
@@ -17,6 +18,7 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import reactor.core.scheduler.Scheduler;
+import reactor.core.scheduler.Schedulers;
 
 /**
  * Runs tasks in virtual time, as fast as possible, ordered by their time. Tasks of one queue with the same time run in
@@ -37,9 +39,16 @@ public final class Simulation {
     private final Set<Integer> testQueues = new HashSet<>();
     private final Trace trace = new Trace();
     private final TaskScope world = new TaskScope(null);
-    private final NodeLogs logs = new NodeLogs(this::author);
+    private final NodeLogs logs = new NodeLogs(this::author, this::isOwnThread);
+    private final PoolThreads poolThreads = new PoolThreads(this::scheduler);
+    private Tuning tuning = Tuning.PRODUCTION;
+    private boolean hasPools;
     private TaskScope running = world;
     private long now;
+
+    /** The time that the present task has spent. Only that task sees it, in its clocks and in what it schedules. */
+    private long spent;
+
     private long skippedNanos;
     private long testTaskCount;
     private long sequence;
@@ -160,6 +169,7 @@ public final class Simulation {
             endOfTurns.run();
             logs.end();
             running = world;
+            spent = 0;
             isRunning = false;
         }
     }
@@ -239,6 +249,82 @@ public final class Simulation {
         trace.note(now, what, fingerprint);
     }
 
+    /**
+     * Lets the code that calls this take so long, as a computation or a blocking call would. Its simulated thread does
+     * nothing else meanwhile.
+     *
+     * @throws IllegalArgumentException unless it is zero to one day
+     * @throws IllegalStateException if it is not called by a task of this simulation
+     */
+    public void spend(Duration time) {
+        requireOwner();
+        if (!isRunning && !poolThreads.isCurrent()) {
+            throw new IllegalStateException(
+                    "Only code that the simulation runs can spend time; a test calls advance(..)");
+        }
+        if (!CallTime.inRange(time).isZero()) {
+            spend(time.toNanos());
+        }
+    }
+
+    void spend(long nanos) {
+        if (poolThreads.isCurrent()) {
+            poolThreads.await(nanos);
+        } else {
+            spent += nanos;
+        }
+    }
+
+    boolean hasSpentTime() {
+        return spent > 0;
+    }
+
+    /**
+     * Creates a pool of threads in virtual time, for calls that {@link #spend} time. It takes no delayed tasks.
+     *
+     * @throws IllegalArgumentException if the count is less than 1
+     */
+    public Scheduler pool(int threadCount) {
+        if (threadCount < 1) {
+            throw new IllegalArgumentException("A pool takes 1 or more threads, but should have " + threadCount);
+        }
+        return Schedulers.fromExecutor(new SimPool(this, SchedulerHost.of(world), newQueue(), threadCount, true));
+    }
+
+    /**
+     * Ends the tasks that are spending time in pools, each of which holds a real thread. Time must not move afterwards.
+     */
+    public void endPoolTasks() {
+        quietly(() -> poolThreads.abandon(any -> true));
+    }
+
+    PoolThreads poolThreads() {
+        return poolThreads;
+    }
+
+    /** From now on, handlers, effects and the state machines of hosts run in pools, as in production. */
+    void usePools() {
+        hasPools = true;
+    }
+
+    boolean hasPools() {
+        return hasPools;
+    }
+
+    /** Call it before any process starts. */
+    void distortLimits(boolean isExtreme) {
+        tuning = new Distortion(random("limits"), isExtreme);
+    }
+
+    Tuning tuning() {
+        return tuning;
+    }
+
+    /** The internal limits that differ from those of production, for people. */
+    public String distortedLimits() {
+        return tuning instanceof Distortion ? tuning.toString() : "none";
+    }
+
     /** Processes that start from now on have a wall clock without an error. */
     void useExactClocks() {
         hasExactClocks = true;
@@ -248,9 +334,9 @@ public final class Simulation {
         return hasExactClocks;
     }
 
-    /** The time that was simulated, without what was skipped. */
+    /** The time that was simulated, without what was skipped, as the present task sees it. */
     long nanos() {
-        return now;
+        return now + spent;
     }
 
     long skippedNanos() {
@@ -259,7 +345,7 @@ public final class Simulation {
 
     /** The time as the scheduler with this queue tells it. */
     long nanosOf(int queueId) {
-        return testQueues.contains(queueId) ? now + skippedNanos : now;
+        return testQueues.contains(queueId) ? nanos() + skippedNanos : nanos();
     }
 
     /** The number of tasks that have run on {@link #testScheduler test schedulers}. */
@@ -309,7 +395,7 @@ public final class Simulation {
     /** Adds a task to a queue for an instant, at the earliest now. */
     SimTask schedule(int queueId, long at, TaskScope scope, Runnable action) {
         requireOwner();
-        long due = Math.max(at, now);
+        long due = Math.max(at, nanos());
         SimTask task = new SimTask(due, tie(queueId, due), sequence++, queueId, scope, action);
         queue.add(task);
         return task;
@@ -338,6 +424,7 @@ public final class Simulation {
             } catch (RuntimeException | AssertionError bug) {
                 fail(bug);
             }
+            spent = 0;
             if (instantTaskCount > INSTANT_TASK_COUNT) {
                 fail(new IllegalStateException("Tasks go on scheduling each other while time stands still"));
             }
@@ -351,9 +438,14 @@ public final class Simulation {
         }
     }
 
-    /** Throws an {@link IllegalStateException} unless this thread has created the simulation. */
+    /** Whether this thread has created the simulation, or runs a task of one of its pools. */
+    public boolean isOwnThread() {
+        return Thread.currentThread() == owner || poolThreads.isCurrent();
+    }
+
+    /** Throws an {@link IllegalStateException} unless this is the simulation's {@link #isOwnThread own thread}. */
     public void requireOwner() {
-        if (Thread.currentThread() != owner) {
+        if (!isOwnThread()) {
             IllegalStateException refusal =
                     new IllegalStateException("Thread " + Thread.currentThread().getName()
                             + " reaches into the simulation of thread " + owner.getName()

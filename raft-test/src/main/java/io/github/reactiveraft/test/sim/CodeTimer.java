@@ -1,0 +1,46 @@
+package io.github.reactiveraft.test.sim;
+
+import io.github.reactiveraft.api.NodeId;
+import java.util.random.RandomGenerator;
+
+/** Lets the calls to the state machines of one machine take their {@link CodeTimes}, in all its processes. */
+final class CodeTimer {
+    private final Simulation simulation;
+    private final RandomGenerator random;
+    private CodeTimes times = CodeTimes.none();
+
+    CodeTimer(Simulation simulation, NodeId machine) {
+        this.simulation = simulation;
+        this.random = simulation.random(machine + " code");
+    }
+
+    void use(CodeTimes next) {
+        times = next;
+    }
+
+    void onApply() {
+        spend(times.apply);
+    }
+
+    void onQuery() {
+        spend(times.queries);
+    }
+
+    void onSnapshotWork() {
+        spend(times.snapshots);
+    }
+
+    /** Outside the pool, a handler is part of an {@code apply} or a {@code query}, or is tried by the test kit. */
+    void onHandler(String name) {
+        if (simulation.poolThreads().isCurrent()) {
+            spend(name.startsWith("query ") ? times.queries : times.handlers);
+        }
+    }
+
+    private void spend(CallTime time) {
+        long nanos = time.drawNanos(random);
+        if (nanos > 0 && simulation.isRunning() && simulation.isOwnThread()) {
+            simulation.spend(nanos);
+        }
+    }
+}

@@ -1,0 +1,128 @@
+package io.github.reactiveraft.test.sim;
+
+import io.github.reactiveraft.api.session.SignalTurn;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import reactor.core.scheduler.Scheduler;
+
+/**
+ * Real threads for the tasks of simulated pools, so that a task can wait in the middle of the user's code while virtual
+ * time goes on (ADR 0081). Only one thread runs at any moment, either the simulation's own or one of these, and the
+ * simulation decides which. So a seed still repeats a run.
+ */
+final class PoolThreads {
+    private static final long IDLE_SECONDS = 1;
+
+    private final Supplier<Scheduler> pauses;
+    private final Semaphore simulationsTurn = new Semaphore(0);
+    private final Set<Task> begun = new LinkedHashSet<>();
+    private final Executor threads = new ThreadPoolExecutor(
+            0, Integer.MAX_VALUE, IDLE_SECONDS, TimeUnit.SECONDS, new SynchronousQueue<>(), work -> {
+                Thread thread = new Thread(work, "raft-simulated-pool");
+                thread.setDaemon(true);
+                return thread;
+            });
+    private volatile @Nullable Task current;
+
+    /** Unwinds a task whose process or simulation has ended. */
+    private static final class EndedError extends Error {
+        private static final long serialVersionUID = 1L;
+
+        EndedError() {
+            super("The simulated process has ended", null, false, false);
+        }
+    }
+
+    /** @param pauses for subscribers that retry without a pause */
+    PoolThreads(Supplier<Scheduler> pauses) {
+        this.pauses = pauses;
+    }
+
+    /** Whether the calling thread is one of these, and has its turn. */
+    boolean isCurrent() {
+        Task task = current;
+        return task != null && Thread.currentThread().equals(task.thread);
+    }
+
+    /** On the thread that {@link #isCurrent}: returns when the simulation resumes its task. */
+    void await(long nanos) {
+        Task task = Objects.requireNonNull(current);
+        if (!task.isAbandoned) {
+            task.waitNanos = nanos;
+            simulationsTurn.release();
+            task.turn.acquireUninterruptibly();
+        }
+        if (task.isAbandoned) {
+            throw new EndedError();
+        }
+    }
+
+    /** Lets the waiting tasks of dead processes end, or all of them. */
+    void abandon(Predicate<TaskScope> hasEnded) {
+        for (Task task : List.copyOf(begun)) {
+            if (current == null && hasEnded.test(task.scope)) {
+                task.isAbandoned = true;
+                task.proceed();
+            }
+        }
+    }
+
+    /** One task, which gets a thread when it first proceeds. */
+    final class Task {
+        private final TaskScope scope;
+        private final Runnable action;
+        private final Semaphore turn = new Semaphore(0);
+        private volatile @Nullable Thread thread;
+        private long waitNanos;
+        private boolean isAbandoned;
+        private @Nullable Throwable thrown;
+
+        Task(TaskScope scope, Runnable action) {
+            this.scope = scope;
+            this.action = action;
+        }
+
+        /** Runs it until it ends or waits. Returns for how many nanoseconds it waits, or 0 if it has ended. */
+        long proceed() {
+            current = this;
+            waitNanos = 0;
+            if (begun.add(this)) {
+                threads.execute(this::run);
+            } else {
+                turn.release();
+            }
+            simulationsTurn.acquireUninterruptibly();
+            current = null;
+            if (waitNanos == 0) {
+                begun.remove(this);
+            }
+            if (thrown != null && !isAbandoned) {
+                throw new IllegalStateException("A task of a pool has failed: " + thrown, thrown);
+            }
+            return waitNanos;
+        }
+
+        private void run() {
+            thread = Thread.currentThread();
+            Runnable endOfTurns = SignalTurn.simulate(pauses);
+            try {
+                action.run();
+            } catch (Throwable failure) {
+                thrown = failure;
+            } finally {
+                endOfTurns.run();
+                simulationsTurn.release();
+            }
+        }
+    }
+}
