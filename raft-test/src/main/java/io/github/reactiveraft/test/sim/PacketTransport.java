@@ -82,7 +82,7 @@ final class PacketTransport implements SimCallTransport {
 
     private void onCopyArrived(SimCall call, boolean isLate) {
         SimTransport server = call.server();
-        if (server != null && call.there().isPassable() && call.isRepeatable()) {
+        if (server != null && call.there().isPassable() && call.blocked() == null && call.isRepeatable()) {
             faults.onFault(isLate ? Fault.LATE_REPLAY : Fault.DUPLICATE, call.there());
             call.serveCopy(server);
         }
