@@ -124,7 +124,7 @@ final class MachineDisks {
 
     /** Puts an empty disk into a member, which then has forgotten everything. */
     void replaceDisk(int node) {
-        if (machines.isChanging()) {
+        if (machines.isChanging() || machines.recognition().awaitsFirstAdmission(node)) {
             replace(node, Fault.LOST_DISK);
             return;
         }

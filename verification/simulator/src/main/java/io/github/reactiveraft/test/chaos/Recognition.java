@@ -51,6 +51,15 @@ final class Recognition {
                                 .containsKey(cluster.id(node)));
     }
 
+    /** Whether a member has missed the bootstrap and has never had data, so that a leader admits any disk of it. */
+    boolean awaitsFirstAdmission(int node) {
+        NodeId id = cluster.id(node);
+        Membership now = cluster.checks().membership();
+        return !withData.contains(id)
+                && now.dataOf(id) == 0
+                && now.members().values().stream().anyMatch(member -> member.data() != 0);
+    }
+
     /** Whether every other member has on disk that this member has started since. */
     boolean isMetByAllSince(int node, Incarnation then) {
         return machines.trusted().stream()
