@@ -5,6 +5,7 @@ import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.ReadMode;
 import io.github.reactiveraft.api.ReadToken;
 import io.github.reactiveraft.test.chaos.verdict.Finding;
+import io.github.reactiveraft.test.remote.RemoteClients;
 import io.github.reactiveraft.test.sim.Fault;
 import io.github.reactiveraft.test.sim.SimCluster;
 import java.time.Duration;
@@ -61,7 +62,7 @@ final class ChaosClient {
 
     /** This client, in a process outside of the cluster: it finds its way to members by itself. */
     ChaosClient outside() {
-        outside = cluster.client("c" + number, OUTSIDE_TIMEOUT);
+        outside = RemoteClients.ofNodes(cluster, "c" + number, OUTSIDE_TIMEOUT);
         return this;
     }
 

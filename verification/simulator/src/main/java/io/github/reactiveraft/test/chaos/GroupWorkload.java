@@ -39,8 +39,8 @@ final class GroupWorkload implements ClientChecks.Witness {
         this.id = id;
         probe = new RegisterProbe(checks, machines.cluster.simulation());
         firstClient = 2 * machines.cluster.groups().indexOf(id) + 1;
-        clients = Stream.of("c1", "c2")
-                .map(name -> machines.cluster.client(name).group(id.name(), new RegisterMachine()))
+        clients = machines.clients.stream()
+                .map(client -> client.group(id.name(), new RegisterMachine()))
                 .toList();
     }
 

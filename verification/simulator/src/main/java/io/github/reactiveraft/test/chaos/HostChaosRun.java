@@ -351,7 +351,7 @@ final class HostChaosRun {
     }
 
     private void checkProblems() {
-        HostClient reader = cluster.client("viewer");
+        HostClient reader = machines.client("viewer");
         Flux<Void> load =
                 Flux.fromIterable(operator.live()).map(GroupWorkload::serving).flatMap(HostChaosRun::probe);
         new ProblemCheck(
@@ -371,7 +371,7 @@ final class HostChaosRun {
 
     /** The report of a cluster at rest has every replica, raises no false alarm, and wakes no group. */
     private void requireCompleteReport() {
-        HostClient client = cluster.client("reader");
+        HostClient client = machines.client("reader");
         RaftAdmin catalog =
                 client.group(HostAdmin.CATALOG_GROUP, new CatalogCodecs()).admin();
         Set<Diagnosis.Cause> harmless =

@@ -4,10 +4,13 @@ import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.SnapshotPolicy;
 import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.api.host.GroupId;
+import io.github.reactiveraft.api.host.HostClient;
 import io.github.reactiveraft.api.model.Incarnation;
 import io.github.reactiveraft.api.model.Membership;
+import io.github.reactiveraft.api.session.ClientBounds;
 import io.github.reactiveraft.api.spi.StorageException;
 import io.github.reactiveraft.core.storage.StorageSettings;
+import io.github.reactiveraft.test.remote.RemoteClients;
 import io.github.reactiveraft.test.sim.Fault;
 import io.github.reactiveraft.test.sim.SimDisk;
 import io.github.reactiveraft.test.sim.SimGroup;
@@ -45,6 +48,9 @@ final class HostMachines implements SimHosts.Listener {
     final Scheduler world;
     final int initialCount;
     final boolean hasZones;
+
+    /** The processes that use the groups. In each, all groups share the connections. */
+    final List<HostClient> clients;
 
     /** The only host that ever loses data; in half of the runs there is none. */
     final Optional<SimHost> victim;
@@ -100,6 +106,11 @@ final class HostMachines implements SimHosts.Listener {
             }
         }
         cluster.listen(this);
+        clients = List.of(client("c1"), client("c2"));
+    }
+
+    HostClient client(String name) {
+        return RemoteClients.ofHosts(cluster.network(), name, ClientBounds.defaults());
     }
 
     Map<String, Function<GroupId, StateMachine<?, ?, ?>>> kinds() {

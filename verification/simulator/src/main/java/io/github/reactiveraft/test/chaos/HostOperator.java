@@ -68,7 +68,7 @@ final class HostOperator {
         cluster = machines.cluster;
         random = machines.random;
         preferences = cluster.simulation().random("preferences");
-        admin = cluster.client("operator").admin();
+        admin = machines.client("operator").admin();
     }
 
     void createGroups() {

@@ -26,20 +26,29 @@ final class NetworkNemesis {
     /** The flapping under way: a second one ends the first. */
     private final Disposable.Swap flapping = Disposables.swap();
 
+    /** Faults of clients have their own, so that those of the members do not depend on the number of clients. */
+    private final RandomGenerator clientRandom;
+
     NetworkNemesis(SimNetwork network, List<NodeId> nodes, RandomGenerator random, Timer timer) {
         this.network = network;
         this.random = random;
         this.timer = timer;
         this.partitions = new Partitions(network, nodes);
+        this.clientRandom = network.simulation().random("links of clients");
     }
 
-    /** Strikes at a member, or between it and another. */
+    /** Strikes at a member, or between it and another. Some remote clients get the same fault with that member. */
     void strike(Fault fault, NodeId node, NodeId other) {
+        network.clients().forEach(client -> {
+            if (clientRandom.nextInt(3) == 0) {
+                strikeClient(fault, client, node);
+            }
+        });
         switch (fault) {
             case RESET -> network.reset(node, other);
-            case SLOW_LINK -> slow(network.link(node, other));
-            case CLOG -> clog(network.link(node, other));
-            case NARROW_LINK -> narrow(network.link(node, other));
+            case SLOW_LINK -> slow(network.link(node, other), random);
+            case CLOG -> clog(network.link(node, other), random);
+            case NARROW_LINK -> narrow(network.link(node, other), random);
             case FLAP -> flap(random.nextBoolean() ? () -> partitions.isolate(node) : partitions::splitAnyhow);
             default -> partition(shape(fault, node, other));
         }
@@ -50,31 +59,63 @@ final class NetworkNemesis {
         flapping.dispose();
         endPartitions();
         network.calm();
+        healClientLinks(network.nodes());
     }
 
-    /** Repairs the links among these nodes, and ends random losses. All other links stay as they are now. */
+    /**
+     * Repairs the links among these nodes and to their clients, and ends random losses. All others stay as they are.
+     */
     void healAmong(List<NodeId> nodes) {
         flapping.dispose();
         network.healAmong(nodes);
+        healClientLinks(nodes);
         network.model(network.model().withDisturbance(Disturbance.NONE));
     }
 
-    private void slow(SimLink link) {
+    private void strikeClient(Fault fault, NodeId client, NodeId node) {
+        boolean isOutgoing = clientRandom.nextBoolean();
+        NodeId from = isOutgoing ? client : node;
+        NodeId to = isOutgoing ? node : client;
+        switch (fault) {
+            case RESET -> network.reset(client, node);
+            case SLOW_LINK -> slow(network.link(from, to), clientRandom);
+            case CLOG -> clog(network.link(from, to), clientRandom);
+            case NARROW_LINK -> narrow(network.link(from, to), clientRandom);
+            default -> {
+                network.simulation().note("The link from " + from + " to " + to + " is cut");
+                network.link(from, to, false);
+                timer.run(clientRandom.nextLong(300, 8_000), () -> network.link(from, to, true));
+            }
+        }
+    }
+
+    private void healClientLinks(List<NodeId> nodes) {
+        for (NodeId client : network.clients()) {
+            for (NodeId node : nodes) {
+                network.link(client, node, true);
+                network.link(node, client, true);
+                network.link(client, node).calm();
+                network.link(node, client).calm();
+            }
+        }
+    }
+
+    private void slow(SimLink link, RandomGenerator random) {
         link.slow(Duration.ofMillis(random.nextLong(5, 400)), Duration.ofMillis(random.nextLong(1, 200)));
-        calmLater(link);
+        calmLater(link, random);
     }
 
-    private void clog(SimLink link) {
+    private void clog(SimLink link, RandomGenerator random) {
         link.clog();
-        calmLater(link);
+        calmLater(link, random);
     }
 
-    private void narrow(SimLink link) {
+    private void narrow(SimLink link, RandomGenerator random) {
         link.narrow(random.nextLong(2_000, 100_000));
-        calmLater(link);
+        calmLater(link, random);
     }
 
-    private void calmLater(SimLink link) {
+    private void calmLater(SimLink link, RandomGenerator random) {
         timer.run(random.nextLong(200, 6_000), link::calm);
     }
 

@@ -8,6 +8,7 @@ import io.github.reactiveraft.tables.ServiceClient;
 import io.github.reactiveraft.tables.ServiceMessage;
 import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
 import io.github.reactiveraft.test.chaos.verdict.Finding;
+import io.github.reactiveraft.test.remote.RemoteClients;
 import io.github.reactiveraft.test.sim.SimCluster;
 import io.github.reactiveraft.test.sim.Simulation;
 import java.time.Duration;
@@ -46,7 +47,7 @@ final class OrderClients {
         this.random = simulation.random("orders");
         this.world = simulation.scheduler();
         this.clients = Stream.of("c1", "c2", "c3")
-                .map(name -> ServiceClient.of(cluster.client(name, Duration.ofSeconds(2)), world))
+                .map(name -> ServiceClient.of(RemoteClients.ofNodes(cluster, name, Duration.ofSeconds(2)), world))
                 .toList();
     }
 

@@ -9,6 +9,7 @@ import io.github.reactiveraft.tables.ServiceMessage;
 import io.github.reactiveraft.test.chaos.Payments.Pay;
 import io.github.reactiveraft.test.chaos.Payments.Receipt;
 import io.github.reactiveraft.test.chaos.verdict.Finding;
+import io.github.reactiveraft.test.remote.RemoteClients;
 import io.github.reactiveraft.test.sim.SimCluster;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -58,7 +59,9 @@ final class PaymentClients {
         this.cluster = cluster;
         this.random = cluster.simulation().random("payments");
         this.world = cluster.simulation().scheduler();
-        this.outside = List.of(cluster.client("c1", OUTSIDE_TIMEOUT), cluster.client("c2", OUTSIDE_TIMEOUT));
+        this.outside = List.of(
+                RemoteClients.ofNodes(cluster, "c1", OUTSIDE_TIMEOUT),
+                RemoteClients.ofNodes(cluster, "c2", OUTSIDE_TIMEOUT));
     }
 
     int operationCount() {

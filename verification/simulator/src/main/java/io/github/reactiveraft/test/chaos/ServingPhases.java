@@ -4,10 +4,12 @@ import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.api.RaftStatus;
+import io.github.reactiveraft.api.session.ClientBounds;
 import io.github.reactiveraft.test.chaos.serving.LastingFaults;
 import io.github.reactiveraft.test.chaos.serving.ProblemCheck;
 import io.github.reactiveraft.test.chaos.serving.ServingCheck;
 import io.github.reactiveraft.test.chaos.serving.ServingGroup;
+import io.github.reactiveraft.test.remote.RemoteClients;
 import io.github.reactiveraft.test.sim.SimCluster;
 import io.github.reactiveraft.test.sim.SimProcess;
 import java.time.Duration;
@@ -33,7 +35,10 @@ final class ServingPhases<C, Q, R> {
         this.cluster = cluster;
         this.machines = machines;
         this.group = new ServingGroup<>(
-                "the cluster", this::members, cluster.client(CLIENT.value(), Duration.ofSeconds(10)), probe);
+                "the cluster",
+                this::members,
+                RemoteClients.ofNodes(cluster, CLIENT.value(), Duration.ofSeconds(10)),
+                probe);
     }
 
     RaftClient<C, Q, R> client() {
@@ -75,10 +80,12 @@ final class ServingPhases<C, Q, R> {
         List<Integer> members = machines.members();
         if (members.size() == cluster.checks().membership().members().size()) {
             // A removed node that still runs would rightly report that, if it were asked.
-            RaftClient<C, Q, R> reader = cluster.client(
+            RaftClient<C, Q, R> reader = RemoteClients.ofNodes(
+                    cluster.network(),
+                    cluster.codecs(),
                     "reader",
-                    Duration.ofSeconds(10),
-                    members.stream().mapToInt(Integer::intValue).toArray());
+                    ClientBounds.defaults(),
+                    members.stream().map(cluster::id).toList());
             new ProblemCheck(
                             cluster.simulation(),
                             cluster.network(),

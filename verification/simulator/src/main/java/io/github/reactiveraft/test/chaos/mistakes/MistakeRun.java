@@ -6,10 +6,12 @@ import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftStatus;
+import io.github.reactiveraft.api.session.ClientBounds;
 import io.github.reactiveraft.test.chaos.serving.LastingFaults;
 import io.github.reactiveraft.test.chaos.serving.ServingCheck;
 import io.github.reactiveraft.test.chaos.serving.ServingGroup;
 import io.github.reactiveraft.test.chaos.verdict.Verdicts;
+import io.github.reactiveraft.test.remote.RemoteClients;
 import io.github.reactiveraft.test.sim.SimProcess;
 import io.github.reactiveraft.test.sim.Simulation;
 import java.time.Duration;
@@ -141,7 +143,7 @@ public final class MistakeRun<C, Q, R> {
                                 host.process().filter(SimProcess::isPaused).isEmpty())
                         .flatMap(host -> host.node().stream())
                         .toList(),
-                site.network().client(site.workload().codecs(), name, voters),
+                client(name, voters),
                 site.workload()::probe);
         LastingFaults lasting = new LastingFaults(
                 site.simulation(), site.network(), voters, id -> site.host(id).process());
@@ -174,12 +176,17 @@ public final class MistakeRun<C, Q, R> {
         List<NodeId> known = number <= 2 ? initialMembers() : site.ids();
         NodeId name = NodeId.of("c" + number);
         RaftClient<C, Q, R> client = knowsIds
-                ? site.network().client(site.workload().codecs(), name, known)
+                ? client(name, known)
                 : site.network().clientWithoutIds(site.workload().codecs(), name, known);
         if (number > 2) {
             clients.add(client);
         }
         load.add(site.workload().use(client).subscribe(none -> {}, site.simulation()::fail));
+    }
+
+    private RaftClient<C, Q, R> client(NodeId name, List<NodeId> seeds) {
+        return RemoteClients.ofNodes(
+                site.network(), site.workload().codecs(), name.value(), ClientBounds.defaults(), seeds);
     }
 
     private List<NodeId> initialMembers() {
