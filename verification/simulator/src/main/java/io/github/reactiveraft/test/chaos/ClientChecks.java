@@ -10,10 +10,13 @@ import io.github.reactiveraft.test.history.RegisterOutput;
 import io.github.reactiveraft.test.history.Verdict;
 import io.github.reactiveraft.test.sim.SimCluster;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Queue;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -36,8 +39,8 @@ final class ClientChecks {
     /** The same for what it read of any member's state. */
     private final SortedMap<Integer, SortedMap<Integer, Integer>> knownLocally = new TreeMap<>();
 
-    /** What to report if these values, which a client has seen early, are not in the final log. */
-    private final SortedMap<Long, String> seenEarly = new TreeMap<>();
+    /** In the order of their arrival. The first one has a value that no checked member has applied yet. */
+    private final Queue<Sight> waiting = new ArrayDeque<>();
 
     private int operationCount;
 
@@ -58,12 +61,23 @@ final class ClientChecks {
         }
     }
 
+    /**
+     * A value that a client has seen.
+     *
+     * @param committedCount how many commands were committed at that moment
+     * @param next gets the value's place in the log
+     */
+    private record Sight(long value, long committedCount, Supplier<String> what, IntConsumer next) {}
+
     /** What has to be known about a cluster to judge what its clients saw. */
     interface Witness {
         Duration elapsed();
 
         /** The commands that any member has applied, in the order of the log; grows at its end only. */
         List<RegisterWrite> applied();
+
+        /** How many commands are committed, without those that are never executed. */
+        long committedCount();
 
         /** Whether a node with lost data runs. It may apply a command first, and {@link #applied} leaves it out. */
         default boolean hasUncheckedNode() {
@@ -89,6 +103,11 @@ final class ClientChecks {
                         .mapToObj(cluster::applied)
                         .max(Comparator.comparingInt(List::size))
                         .orElseThrow();
+            }
+
+            @Override
+            public long committedCount() {
+                return cluster.checks().executedUpTo(cluster.checks().committed().lastIndex());
             }
 
             @Override
@@ -129,10 +148,11 @@ final class ClientChecks {
                 now());
         operationCount++;
         Finding.requireSafety(answer.value() == write.value(), () -> write + " was answered with " + answer);
-        Integer place = placeOfSeen(write.value(), () -> write + " was acknowledged and is in no log");
-        if (answer.isDone() && place != null) {
-            remember(write.client(), write.key(), place);
-        }
+        see(write.value(), () -> write + " was acknowledged and", place -> {
+            if (answer.isDone()) {
+                remember(write.client(), write.key(), place);
+            }
+        });
     }
 
     /** The write was refused: it must never be in the log. */
@@ -149,45 +169,49 @@ final class ClientChecks {
         long value = answer.value();
         history.complete(handle, new RegisterOutput.Value<>(value), now());
         operationCount++;
-        Integer place = placeOfRead(client, key, value);
-        if (place != null) {
-            remember(client, key, place);
-        }
-    }
-
-    private @Nullable Integer placeOfRead(int client, int key, long value) {
-        Entry source = writes.get(value);
-        Finding.requireSafety(
-                value == RegisterWrite.INITIAL || (source != null && source.write.key() == key),
-                () -> "c" + client + " read " + value + " of k" + key + ", which nobody wrote there");
-        return value == RegisterWrite.INITIAL
-                ? Integer.valueOf(0)
-                : placeOfSeen(value, () -> "c" + client + " read " + value + ", which is in no log");
-    }
-
-    /** The place of a value that a client has seen; null if only the final log can tell. */
-    private @Nullable Integer placeOfSeen(long value, Supplier<String> finding) {
-        Integer place = place(value);
-        if (place == null) {
-            Finding.requireSafety(observer.hasUncheckedNode(), finding);
-            seenEarly.put(value, finding.get());
-        }
-        return place;
+        seeRead(client, key, value, place -> remember(client, key, place));
     }
 
     /** A state that may be old, but is one that there was, and none before what the client read like this already. */
     void localRead(int client, int key, RegisterAnswer answer) {
         operationCount++;
-        Integer place = placeOfRead(client, key, answer.value());
-        if (place == null) {
-            return;
-        }
-        Integer before =
-                knownLocally.computeIfAbsent(client, none -> new TreeMap<>()).put(key, place);
+        seeRead(client, key, answer.value(), place -> {
+            Integer before = knownLocally.computeIfAbsent(client, none -> new TreeMap<>()).put(key, place);
+            Finding.requireSafety(
+                    before == null || before <= place,
+                    () -> "c" + client + " read command " + before + " of k" + key + " of one member and then,"
+                            + " elsewhere, command " + place);
+        });
+    }
+
+    private void seeRead(int client, int key, long value, IntConsumer next) {
+        Entry source = writes.get(value);
         Finding.requireSafety(
-                before == null || before <= place,
-                () -> "c" + client + " read command " + before + " of k" + key + " of one member and then, elsewhere,"
-                        + " command " + place);
+                value == RegisterWrite.INITIAL || (source != null && source.write.key() == key),
+                () -> "c" + client + " read " + value + " of k" + key + ", which nobody wrote there");
+        see(value, () -> "c" + client + " read " + value + ", which", next);
+    }
+
+    /** Only a node that is not checked may show a value first. Its place is then judged as soon as it is known. */
+    private void see(long value, Supplier<String> what, IntConsumer next) {
+        Finding.requireSafety(place(value) != null || observer.hasUncheckedNode(), () -> what.get() + " is in no log");
+        waiting.add(new Sight(value, observer.committedCount(), what, next));
+        judgeSights();
+    }
+
+    private void judgeSights() {
+        while (!waiting.isEmpty()) {
+            Sight sight = waiting.element();
+            Integer place = place(sight.value());
+            if (place == null && places.size() < sight.committedCount()) {
+                return;
+            }
+            if (place == null || place > sight.committedCount()) {
+                throw Finding.safety(sight.what().get() + " was not among the " + sight.committedCount()
+                        + " commands that were committed at that time");
+            }
+            waiting.remove().next().accept(place);
+        }
     }
 
     void readFailed(int handle) {
@@ -210,7 +234,7 @@ final class ClientChecks {
         return entry;
     }
 
-    /** The place of a value in the committed log, from 1; null if no member has applied it. */
+    /** The place of a value in the committed log, from 1, and 0 for the initial one; null if nobody has applied it. */
     private @Nullable Integer place(long value) {
         List<RegisterWrite> log = observer.applied();
         for (int at = places.size(); at < log.size(); at++) {
@@ -218,24 +242,27 @@ final class ClientChecks {
             Integer twice = places.put(write.value(), at + 1);
             Finding.requireSafety(twice == null, () -> write + " is twice in the log");
         }
-        return places.get(value);
+        return value == RegisterWrite.INITIAL ? Integer.valueOf(0) : places.get(value);
     }
 
-    /** All is over, and the log that the members agree on is final. */
+    /**
+     * Judges the history by the commands that were applied, also if the cluster has not come back. Nobody has seen any
+     * other write, unless a sight still waits.
+     */
     Verdict judge() {
         place(RegisterWrite.INITIAL);
+        judgeSights();
         replay();
-        seenEarly.forEach((value, finding) -> Finding.requireSafety(places.containsKey(value), () -> finding));
         for (Entry entry : writes.values()) {
             boolean isLogged = places.containsKey(entry.write.value());
             Finding.requireSafety(
-                    isLogged || !entry.isAcknowledged,
+                    isLogged || !entry.isAcknowledged || !waiting.isEmpty(),
                     () -> entry.write + " was acknowledged and is not in the final log");
             Finding.requireSafety(!isLogged || !entry.isRefused, () -> entry.write + " was refused and is in the log");
             if (isLogged && !entry.isAcknowledged) {
                 history.happened(entry.handle);
                 operationCount++;
-            } else if (!isLogged) {
+            } else if (!isLogged && (waiting.isEmpty() || entry.isRefused)) {
                 history.neverHappened(entry.handle);
             }
         }

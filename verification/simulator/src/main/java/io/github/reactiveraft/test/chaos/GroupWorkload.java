@@ -138,6 +138,12 @@ final class GroupWorkload implements ClientChecks.Witness {
     }
 
     @Override
+    public long committedCount() {
+        SafetyChecks log = machines.cluster.group(id).checks();
+        return log.executedUpTo(log.committed().lastIndex());
+    }
+
+    @Override
     @SuppressWarnings("unchecked")
     public List<RegisterWrite> applied() {
         return (List<RegisterWrite>) machines.cluster.group(id).applied();

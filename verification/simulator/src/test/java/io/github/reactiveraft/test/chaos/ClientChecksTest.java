@@ -19,6 +19,7 @@ class ClientChecksTest {
 
     private final List<RegisterWrite> log = new ArrayList<>();
     private long now;
+    private long committedCount;
     private boolean hasUncheckedNode;
 
     private final ClientChecks clientChecks = new ClientChecks(new ClientChecks.Witness() {
@@ -30,6 +31,11 @@ class ClientChecksTest {
         @Override
         public List<RegisterWrite> applied() {
             return log;
+        }
+
+        @Override
+        public long committedCount() {
+            return Math.max(committedCount, log.size());
         }
 
         @Override
@@ -159,13 +165,48 @@ class ClientChecksTest {
     }
 
     @Test
-    void readBesideAnUncheckedNodeIsJudgedByTheFinalLog() {
+    void uncheckedNodeMayShowACommittedValueFirst() {
         hasUncheckedNode = true;
         RegisterWrite write = begun(1, 1, ANY);
+        committedCount = 1;
         clientChecks.localRead(2, KEY, done(write));
-
-        assertFound("which is in no log", clientChecks::judge);
         log.add(write);
+
+        assertThat(clientChecks.judge().isLinearizable()).isTrue();
+    }
+
+    @Test
+    void dirtyReadIsSeenAlthoughItsValueIsCommittedLater() {
+        hasUncheckedNode = true;
+        RegisterWrite committed = begun(1, 1, ANY);
+        RegisterWrite dirty = begun(3, 1, ANY);
+        committedCount = 1;
+        clientChecks.localRead(2, KEY, done(dirty));
+        log.addAll(List.of(committed, dirty));
+
+        assertFound("not among the 1 commands that were committed at that time", clientChecks::judge);
+    }
+
+    @Test
+    void readThatGoesBackBehindAnEarlyOneIsSeen() {
+        hasUncheckedNode = true;
+        RegisterWrite older = written(1, 1);
+        RegisterWrite newer = begun(1, 2, ANY);
+        committedCount = 2;
+        clientChecks.localRead(2, KEY, done(newer));
+        clientChecks.localRead(2, KEY, done(older));
+        log.add(newer);
+
+        assertFound("and then, elsewhere, command 1", clientChecks::judge);
+    }
+
+    @Test
+    void committedWriteThatNoCheckedMemberHasAppliedIsNotLost() {
+        hasUncheckedNode = true;
+        RegisterWrite write = begun(1, 1, ANY);
+        committedCount = 1;
+        clientChecks.writeEnds(write, done(write));
+
         assertThat(clientChecks.judge().isLinearizable()).isTrue();
     }
 
