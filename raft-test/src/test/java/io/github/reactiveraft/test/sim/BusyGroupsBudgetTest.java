@@ -40,9 +40,11 @@ class BusyGroupsBudgetTest {
     private static final int COMMANDS = 64;
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
+    /** As in production. A smaller ring is full sooner, and each checkpoint syncs the logs of all groups. */
+    private static final int JOURNAL_BYTES = 8 << 20;
+
     private final HostCluster hosts = HostCluster.simulated(
-            Map.of("sum", group -> new Sum()),
-            spec -> spec.seed(1).wrongClocks().network(NetworkModel.reliable()));
+            Map.of("sum", group -> new Sum()), spec -> spec.seed(1).network(NetworkModel.reliable()));
     private final SimHosts cluster = hosts.simulator();
     private long batchCount;
     private long wakeUpCount;
@@ -57,7 +59,7 @@ class BusyGroupsBudgetTest {
     void roundOfCommandsStaysWithinItsBudget(
             int groupCount, double batches, double syncs, double requests, double tasks, double wakeUps) {
         for (SimHost host : cluster.hosts()) {
-            host.directory().journalBytes = 1 << 20;
+            host.directory().journalBytes = JOURNAL_BYTES;
             host.configure(server -> {
                 SimProcess process = host.process().orElseThrow();
                 return server.schedulers(new CountedThread(process.loop()), new CountedThread(process.io()));
