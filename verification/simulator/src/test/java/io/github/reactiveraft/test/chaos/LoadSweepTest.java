@@ -31,6 +31,7 @@ class LoadSweepTest {
                 new LoadCase(Application.nodes(), LoadCheck.BURST, 2),
                 new LoadCase(Application.nodes(), LoadCheck.OVERLOAD, 27_011_800_001L),
                 new LoadCase(Application.service(), LoadCheck.OVERLOAD, 2),
+                new LoadCase(Application.hosts(), LoadCheck.OVERLOAD, 27_011_200_012L),
                 new LoadCase(Application.hosts(), LoadCheck.OVERLOAD, 27_011_200_022L),
                 new LoadCase(Application.hosts(), LoadCheck.OVERLOAD, 27_011_800_001L),
                 new LoadCase(Application.hosts(), LoadCheck.OVERLOAD, 27_012_200_011L),
