@@ -193,7 +193,9 @@ public final class ChaosRun {
         RemoteWatcher watcher = new RemoteWatcher(
                 cluster.simulation(), client, cluster.checks().committed().lastIndex());
         phase.run();
-        machines.findings().check(() -> watcher.requireCaughtUp(cluster.checks()));
+        if (!machines.lateMembers().leaveNoMajority()) {
+            machines.findings().check(() -> watcher.requireCaughtUp(cluster.checks()));
+        }
     }
 
     private StateMachine<RegisterWrite, Integer, RegisterAnswer> machine() {

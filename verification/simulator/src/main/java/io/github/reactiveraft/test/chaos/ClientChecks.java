@@ -107,7 +107,8 @@ final class ClientChecks {
 
             @Override
             public long committedCount() {
-                return cluster.checks().executedUpTo(cluster.checks().committed().lastIndex());
+                return cluster.checks()
+                        .executedUpTo(cluster.checks().committed().lastIndex());
             }
 
             @Override
@@ -176,7 +177,9 @@ final class ClientChecks {
     void localRead(int client, int key, RegisterAnswer answer) {
         operationCount++;
         seeRead(client, key, answer.value(), place -> {
-            Integer before = knownLocally.computeIfAbsent(client, none -> new TreeMap<>()).put(key, place);
+            Integer before = knownLocally
+                    .computeIfAbsent(client, none -> new TreeMap<>())
+                    .put(key, place);
             Finding.requireSafety(
                     before == null || before <= place,
                     () -> "c" + client + " read command " + before + " of k" + key + " of one member and then,"

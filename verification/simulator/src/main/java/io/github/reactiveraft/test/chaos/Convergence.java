@@ -7,12 +7,14 @@ import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.api.StorageHealth;
 import io.github.reactiveraft.api.spi.StorageException.Reason;
 import io.github.reactiveraft.core.protocol.Effect;
+import io.github.reactiveraft.test.chaos.serving.SlownessEvidence;
 import io.github.reactiveraft.test.chaos.verdict.Finding;
+import io.github.reactiveraft.test.chaos.verdict.KnownLimit;
 import io.github.reactiveraft.test.sim.SimCluster;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
@@ -48,6 +50,13 @@ final class Convergence {
     void check() {
         try {
             converge();
+        } catch (Finding finding) {
+            if (finding.kind() != Finding.Kind.PROGRESS
+                    || !machines.lateMembers().leaveNoMajority()) {
+                throw finding;
+            }
+            machines.findings().check(machines.lateMembers()::requireTrueDiagnoses);
+            throw finding.expectedAs(KnownLimit.LATE_MEMBER_CANNOT_VOTE);
         } finally {
             machines.disks().requireSound();
         }
@@ -74,19 +83,33 @@ final class Convergence {
 
     private void requireQuiet() {
         long before = highestTerm();
-        AtomicBoolean hasHandedOver = new AtomicBoolean();
+        List<Boolean> areExplained = new ArrayList<>();
         cluster.observe((node, effects, view) -> {
             if (effects.stream().anyMatch(Effect.HandOver.class::isInstance)) {
-                hasHandedOver.set(true);
+                areExplained.add(goesByOldFigures(cluster.number(node)));
             }
         });
         cluster.advance(LATE_HANDOVER);
-        long term = hasHandedOver.get() ? Math.min(highestTerm(), before + 1) : before;
+        boolean isLate = !areExplained.isEmpty() && !areExplained.contains(false) && highestTerm() == before + 1;
+        if (isLate) {
+            machines.findings()
+                    .expect(KnownLimit.HANDOVER_AFTER_SLOWNESS, Finding.progress("A healed leader has handed over"));
+        }
+        long term = isLate ? before + 1 : before;
         cluster.advance(QUIET.minus(LATE_HANDOVER));
         Finding.requireProgress(
                 highestTerm() == term && leaderCount() == 1,
                 () -> "A healed cluster holds elections: from term " + term + " it went to " + highestTerm()
                         + states());
+    }
+
+    /** Whether a leader takes itself for slow, by evidence that it began to gather before the healing. */
+    private boolean goesByOldFigures(int leader) {
+        return machines.wasSlowUntilHealed(leader)
+                && cluster.node(leader)
+                        .flatMap(SlownessEvidence::of)
+                        .filter(own -> own.isConfirmed() && own.isOngoing())
+                        .isPresent();
     }
 
     /**
@@ -107,6 +130,7 @@ final class Convergence {
                 "admitting or reporting " + id,
                 () -> !isDamagedOutsider.getAsBoolean() || isReportedAsStranger(id));
         if (isDamagedOutsider.getAsBoolean()) {
+            machines.findings().expect(KnownLimit.DAMAGED_BEFORE_ADMISSION, Finding.progress(id + " is kept out"));
             machines.kill(node, false);
             machines.giveUp(node);
         }

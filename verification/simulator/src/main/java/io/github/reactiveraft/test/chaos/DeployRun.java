@@ -8,6 +8,7 @@ import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.tables.ServiceMessage;
 import io.github.reactiveraft.test.chaos.verdict.Finding;
 import io.github.reactiveraft.test.chaos.verdict.Findings;
+import io.github.reactiveraft.test.chaos.verdict.KnownLimit;
 import io.github.reactiveraft.test.replicas.ForwardingMachine;
 import io.github.reactiveraft.test.sim.SimCluster;
 import java.nio.ByteBuffer;
@@ -102,7 +103,8 @@ final class DeployRun {
         if (findings.check(() -> converge(load))) {
             serving.addFaults();
         }
-        if (!findings.check(() -> judgeJournal(serving))) {
+        // Without a majority, nobody can read the journal. The answers were checked against each other.
+        if (!findings.hasMet(KnownLimit.LATE_MEMBER_CANNOT_VOTE) && !findings.check(() -> judgeJournal(serving))) {
             findings.doubt("The journal could not be read, so the clients' answers were not compared with it");
         }
     }
@@ -119,9 +121,11 @@ final class DeployRun {
         new Convergence(cluster, machines, members -> clients.mustSucceed(members, mayHandlersChange)).check();
         int member = machines.members().get(0);
         await("The status", readStatus(cluster.node(member).orElseThrow()), ChaosRun.LAST_ANSWERS);
-        // A member that is lost for good holds the switch up.
-        boolean isHeldUp = beginsAtLevelOne && machines.trusted().size() < cluster.size();
-        Finding.requireProgress(mayHandlersChange || isHeldUp, () -> "The status never says that handlers may change");
+        String never = "The status never says that handlers may change";
+        Finding.requireProgress(mayHandlersChange || beginsAtLevelOne, () -> never);
+        if (!mayHandlersChange) {
+            machines.onSwitchHeldUp(never);
+        }
     }
 
     private void allowLoggedWrites() {

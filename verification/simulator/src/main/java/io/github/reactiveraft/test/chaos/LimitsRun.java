@@ -6,6 +6,7 @@ import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.tables.ServiceMessage;
 import io.github.reactiveraft.test.chaos.Orders.Release;
 import io.github.reactiveraft.test.chaos.verdict.Finding;
+import io.github.reactiveraft.test.chaos.verdict.KnownLimit;
 import io.github.reactiveraft.test.sim.SimCluster;
 import java.time.Duration;
 import java.util.SplittableRandom;
@@ -91,7 +92,7 @@ final class LimitsRun {
             Finding.requireSafety(
                     finishes(clients.judge(true)), () -> "The last charges do not come. " + clients.lastNews());
             serving.addFaults();
-        } else if (!finishes(clients.judge(false))) {
+        } else if (!machines.findings().hasMet(KnownLimit.LATE_MEMBER_CANNOT_VOTE) && !finishes(clients.judge(false))) {
             machines.findings().doubt("The accounts could not be read, so the orders were not compared with them");
         }
     }

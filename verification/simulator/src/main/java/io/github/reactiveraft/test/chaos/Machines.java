@@ -3,8 +3,10 @@ package io.github.reactiveraft.test.chaos;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.api.model.Membership;
-import io.github.reactiveraft.core.protocol.Quorum;
+import io.github.reactiveraft.test.chaos.serving.SlownessEvidence;
+import io.github.reactiveraft.test.chaos.verdict.Finding;
 import io.github.reactiveraft.test.chaos.verdict.Findings;
+import io.github.reactiveraft.test.chaos.verdict.KnownLimit;
 import io.github.reactiveraft.test.sim.Fault;
 import io.github.reactiveraft.test.sim.SimCluster;
 import io.github.reactiveraft.test.sim.SimProcess;
@@ -15,7 +17,6 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import reactor.core.scheduler.Scheduler;
@@ -30,6 +31,7 @@ final class Machines {
     private final SimCluster<?, ?, ?> cluster;
     private final int initialMemberCount;
     private final Recognition recognition;
+    private final LateMembers lateMembers;
     private final RandomGenerator random;
     private final MachineDisks disks;
     private final Scheduler world;
@@ -44,11 +46,14 @@ final class Machines {
     private final SortedSet<Integer> leaving = new TreeSet<>();
     /** Those that are not where they were at first. */
     private final SortedSet<Integer> moved = new TreeSet<>();
+    /** Those that had evidence of their own slowness when the faults ended. */
+    private final SortedSet<Integer> slowUntilHealed = new TreeSet<>();
 
     Machines(ChaosPlan plan, SimCluster<?, ?, ?> cluster) {
         this.cluster = cluster;
         this.initialMemberCount = plan.nodeCount();
         this.recognition = new Recognition(cluster, this, plan);
+        this.lateMembers = new LateMembers(cluster, initialMemberCount);
         this.random = cluster.simulation().random("members");
         this.disks = new MachineDisks(cluster, this, random);
         this.world = cluster.simulation().scheduler();
@@ -80,6 +85,10 @@ final class Machines {
     /** Who recognises whom. */
     Recognition recognition() {
         return recognition;
+    }
+
+    LateMembers lateMembers() {
+        return lateMembers;
     }
 
     MachineDisks disks() {
@@ -132,10 +141,7 @@ final class Machines {
 
     /** Whether a member's data may be spoiled beyond repair, and is not yet. */
     boolean isVictim(int node) {
-        // Only the first commit tells who has missed the bootstrap.
-        boolean isBootstrapping =
-                cluster.checks().hasHadLeader() && cluster.checks().membership().equals(Membership.NONE);
-        return !isBootstrapping && dispensable().contains(node) && !lost.contains(node);
+        return victims.contains(node) && !lost.contains(node);
     }
 
     /** Takes a member down and starts it again some time later; answers whether it was up. */
@@ -221,6 +227,12 @@ final class Machines {
         List.copyOf(lost).forEach(node -> disks.replace(node, Fault.REPLACE_MEMBER));
     }
 
+    /** Notes that a new version has not come into force, which only a member that is lost for good may cause. */
+    void onSwitchHeldUp(String what) {
+        Finding finding = Finding.progress(what);
+        findings.add(lost.isEmpty() ? finding : finding.expectedAs(KnownLimit.SWITCH_NEEDS_ALL_MEMBERS));
+    }
+
     /** Whether a member's data was lost, so that what it does proves nothing any more. */
     boolean isLost(int node) {
         return lost.contains(node);
@@ -238,12 +250,7 @@ final class Machines {
 
     /** The victims, or none while the others need a member that has missed the bootstrap and is not admitted yet. */
     private Set<Integer> dispensable() {
-        Membership members = cluster.checks().membership();
-        Predicate<NodeId> isAdmitted = voter -> members.dataOf(voter) != 0;
-        boolean needsLateMember = members.voters().stream().anyMatch(isAdmitted)
-                && !members.voters().stream().allMatch(isAdmitted)
-                && !new Quorum(members).isReached(isAdmitted.and(voter -> !victims.contains(cluster.number(voter))));
-        return needsLateMember ? Set.of() : victims;
+        return lateMembers.needAnyOf(victims::contains) ? Set.of() : victims;
     }
 
     /** Those that a majority has to manage with. */
@@ -260,7 +267,14 @@ final class Machines {
 
     /** Ends everything that lasts: whoever can run, runs again. */
     void heal() {
+        IntStream.range(0, size())
+                .filter(node -> node(node).flatMap(SlownessEvidence::of).isPresent())
+                .forEach(slowUntilHealed::add);
         IntStream.range(0, size()).forEach(this::heal);
+    }
+
+    boolean wasSlowUntilHealed(int node) {
+        return slowUntilHealed.contains(node);
     }
 
     /** Heals only those whose data is sound for certain, and returns them. Others that are down stay down. */

@@ -1,6 +1,5 @@
 package io.github.reactiveraft.test.chaos;
 
-import io.github.reactiveraft.test.chaos.verdict.Finding;
 import io.github.reactiveraft.test.sim.SimCluster;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -58,9 +57,8 @@ final class RollingUpgrade {
 
     /** A member that is lost for good may hold the switch up; nothing else may. */
     void check() {
-        Finding.requireProgress(
-                machines.trusted().size() < cluster.size()
-                        || cluster.applied(0).stream().anyMatch(write -> versionOf(write) == 2),
-                () -> "All members are upgraded, and the new command is still refused");
+        if (cluster.applied(machines.members().get(0)).stream().noneMatch(write -> versionOf(write) == 2)) {
+            machines.onSwitchHeldUp("All members are upgraded, and the new command is still refused");
+        }
     }
 }

@@ -102,7 +102,8 @@ final class ServingPhases<C, Q, R> {
         ServingCheck.run(
                 cluster.simulation(),
                 machines.findings(),
-                List.of(new ServingCheck<>(cluster.simulation(), cluster.network(), group, isSound)));
+                List.of(new ServingCheck<>(cluster.simulation(), cluster.network(), group, isSound)
+                        .onlyWhile(() -> !machines.lateMembers().leaveNoMajority())));
     }
 
     private List<RaftNode<C, Q, R>> members() {

@@ -53,7 +53,7 @@ class ChaosSliceTest {
     @Tag("sweep")
     @ParameterizedTest(name = "seed {0}")
     @ValueSource(longs = {27_013_200_270L, 27_013_200_359L, 27_013_201_054L, 27_013_201_466L, 27_013_202_636L})
-    void wholeRunsThatHaveRaisedAFalseAlarm(long seed) {
+    void wholeRunsThatHaveOnceRaisedAnAlarm(long seed) {
         ChaosReport report = ChaosRun.of(ChaosPlan.of(seed), "replay " + seed);
 
         assertThat(report.violation()).isEmpty();

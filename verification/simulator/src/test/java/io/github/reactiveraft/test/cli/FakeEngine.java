@@ -5,6 +5,7 @@ import io.github.reactiveraft.test.chaos.ChaosSweep;
 import io.github.reactiveraft.test.chaos.CrashPoints;
 import io.github.reactiveraft.test.chaos.SweepSeeds;
 import io.github.reactiveraft.test.chaos.verdict.Finding;
+import io.github.reactiveraft.test.chaos.verdict.KnownLimit;
 import io.github.reactiveraft.test.chaos.verdict.Verdicts;
 import io.github.reactiveraft.test.lab.LabOutcome;
 import io.github.reactiveraft.test.lab.LabSweep;
@@ -33,6 +34,7 @@ final class FakeEngine implements Engine {
     private final SortedMap<Long, String> doubts = new TreeMap<>();
     private final SortedSet<Long> lost = new TreeSet<>();
     private final SortedSet<Fault> enabled = new TreeSet<>();
+    private final SortedSet<KnownLimit> expected = new TreeSet<>();
     private long takenOverCount = 1;
     private boolean isScriptBroken;
     private long now;
@@ -45,6 +47,12 @@ final class FakeEngine implements Engine {
     /** A run without progress. */
     FakeEngine stick(long seed) {
         stuck.add(seed);
+        return this;
+    }
+
+    /** Every run meets this known limit. */
+    FakeEngine expect(KnownLimit limit) {
+        expected.add(limit);
         return this;
     }
 
@@ -147,6 +155,6 @@ final class FakeEngine implements Engine {
                 10,
                 takenOverCount,
                 1,
-                new Verdicts(found, new TreeSet<>(), Optional.ofNullable(doubts.get(seed))));
+                new Verdicts(found, expected, Optional.ofNullable(doubts.get(seed))));
     }
 }

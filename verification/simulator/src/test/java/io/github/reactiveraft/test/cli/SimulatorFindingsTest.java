@@ -3,6 +3,7 @@ package io.github.reactiveraft.test.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.reactiveraft.test.chaos.CrashPoints;
+import io.github.reactiveraft.test.chaos.verdict.KnownLimit;
 import io.github.reactiveraft.test.sim.Fault;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -47,6 +48,17 @@ class SimulatorFindingsTest {
         assertThat(line.json().get("violationsByKind")).hasToString("{\"safety\":1,\"progress\":2,\"wording\":0}");
         assertThat(line.out()).contains("VIOLATION of safety", "VIOLATION of progress");
         assertThat(stuck.exitCode()).isEqualTo(1);
+    }
+
+    @Test
+    void knownLimitIsCountedByItsNameAndPasses() {
+        FakeEngine engine = new FakeEngine().expect(KnownLimit.SLOW_LEADER_STAYS);
+
+        CommandLineRun line = CommandLineRun.execute(engine, "sweep --seeds 3 --no-crash-points");
+
+        assertThat(line.exitCode()).isZero();
+        assertThat(line.json().get("expected").get("SLOW_LEADER_STAYS").asInt()).isEqualTo(3);
+        assertThat(line.text()).contains("Expected in 3 of the runs, SLOW_LEADER_STAYS: A leader with a slow disk");
     }
 
     @Test

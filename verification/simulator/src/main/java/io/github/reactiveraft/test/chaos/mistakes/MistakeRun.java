@@ -1,6 +1,7 @@
 package io.github.reactiveraft.test.chaos.mistakes;
 
 import io.github.reactiveraft.api.ClusterId;
+import io.github.reactiveraft.api.CommandVersions;
 import io.github.reactiveraft.api.Members;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftClient;
@@ -10,6 +11,8 @@ import io.github.reactiveraft.api.session.ClientBounds;
 import io.github.reactiveraft.test.chaos.serving.LastingFaults;
 import io.github.reactiveraft.test.chaos.serving.ServingCheck;
 import io.github.reactiveraft.test.chaos.serving.ServingGroup;
+import io.github.reactiveraft.test.chaos.verdict.Finding;
+import io.github.reactiveraft.test.chaos.verdict.KnownLimit;
 import io.github.reactiveraft.test.chaos.verdict.Verdicts;
 import io.github.reactiveraft.test.remote.RemoteClients;
 import io.github.reactiveraft.test.sim.SimProcess;
@@ -148,26 +151,34 @@ public final class MistakeRun<C, Q, R> {
         LastingFaults lasting = new LastingFaults(
                 site.simulation(), site.network(), voters, id -> site.host(id).process());
         site.network().healAmong(voters);
-        if (site.plan().has(Mistake.VERSION_SWITCH)) {
-            requireSwitch(group.client());
-        }
-        lasting.strike(voters, (voters.size() - 1) / 2, group.leader().map(RaftStatus::node), name);
+        List<NodeId> struck =
+                lasting.strike(voters, (voters.size() - 1) / 2, group.leader().map(RaftStatus::node), name);
         site.simulation().advance(STEADY);
         load.dispose();
         ServingCheck.run(
                 site.simulation(),
                 site.findings(),
                 List.of(new ServingCheck<>(site.simulation(), site.network(), group, lasting::isSound)));
-        requireEnd(site.workload().finish(group.client()), "The last check");
+        Mono<Void> lastCheck = site.workload().finish(group.client());
+        if (site.complete(retried(lastCheck), LIMIT)) {
+            return;
+        }
+        site.requireProgress(
+                !struck.isEmpty() && isSwitchHeldUp(group.client()),
+                () -> "The last check does not finish within " + LIMIT);
+        site.findings().expect(KnownLimit.SWITCH_NEEDS_ALL_MEMBERS, Finding.progress(struck + " hold up the switch"));
+        lasting.end();
+        requireEnd(lastCheck, "Without any fault, the last check");
     }
 
-    /** A restore may have taken the switch back, and it needs every member, so it must come before the faults. */
-    private void requireSwitch(RaftClient<C, Q, R> client) {
-        Mono<Void> switched = Mono.defer(() -> client.admin().commandVersions())
-                .filter(now -> now.understood().values().stream().allMatch(version -> version == now.inForce()))
-                .switchIfEmpty(Mono.error(() -> new RaftException.Unavailable("Not switched yet")))
-                .then();
-        requireEnd(retried(switched), "The switch of the command version");
+    /** A restore may have taken the switch back just before the faults. */
+    private boolean isSwitchHeldUp(RaftClient<C, Q, R> client) {
+        List<CommandVersions> answers = new ArrayList<>();
+        site.complete(
+                retried(client.admin().commandVersions().doOnNext(answers::add).then()), LIMIT);
+        return site.plan().has(Mistake.VERSION_SWITCH)
+                && answers.stream()
+                        .anyMatch(now -> now.understood().values().stream().anyMatch(known -> known > now.inForce()));
     }
 
     /** The first two clients know the initial members. The others know all nodes, so they meet every cluster. */

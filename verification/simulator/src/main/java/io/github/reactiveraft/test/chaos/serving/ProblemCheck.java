@@ -16,6 +16,7 @@ import io.github.reactiveraft.api.session.ProblemCode;
 import io.github.reactiveraft.api.session.Problems;
 import io.github.reactiveraft.api.session.Problems.Tree;
 import io.github.reactiveraft.test.chaos.verdict.Finding;
+import io.github.reactiveraft.test.chaos.verdict.KnownLimit;
 import io.github.reactiveraft.test.sim.Firewall;
 import io.github.reactiveraft.test.sim.SimMachine;
 import io.github.reactiveraft.test.sim.SimNetwork;
@@ -124,12 +125,15 @@ public record ProblemCheck(
             network.firewall().open();
         }
         requireNoProblem();
+        if (found.filter(tree -> !victim.id().equals(tree.cause().member())).isPresent()) {
+            throw Finding.wording("The fault of " + victim.id() + " is blamed on the other member")
+                    .expectedAs(KnownLimit.EITHER_END_OF_TWO);
+        }
         return found;
     }
 
     private Optional<Tree> awaitOneProblem(OneFault fault, NodeId victim) {
         simulation.advance(NOTICED);
-        // With only two members, nothing tells at which end their connection is broken.
         boolean isEitherEnd = members.size() == 2 && fault == OneFault.NO_OUTGOING_CONNECTIONS;
         List<Tree> found = await(
                 NOTICED,

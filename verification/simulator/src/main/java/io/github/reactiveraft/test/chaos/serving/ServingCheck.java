@@ -6,17 +6,22 @@ import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.api.RaftStatus;
+import io.github.reactiveraft.core.runtime.internal.group.Slowness;
 import io.github.reactiveraft.test.chaos.verdict.Finding;
 import io.github.reactiveraft.test.chaos.verdict.Findings;
+import io.github.reactiveraft.test.chaos.verdict.KnownLimit;
 import io.github.reactiveraft.test.sim.SimNetwork;
 import io.github.reactiveraft.test.sim.Simulation;
 import java.time.Duration;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -45,6 +50,7 @@ public final class ServingCheck<C, Q, R> {
     private final SimNetwork network;
     private final ServingGroup<C, Q, R> group;
     private final Predicate<NodeId> isSound;
+    private final Map<RaftClient<C, Q, R>, RaftException> lastFailures = new IdentityHashMap<>();
     private Mono<?> lossOfMajority = Mono.never();
 
     /** @param isSound whether the process and the disk of a node are known to have no fault */
@@ -88,7 +94,7 @@ public final class ServingCheck<C, Q, R> {
     /** A process that has ended owes no answer. */
     private Mono<Void> endingProbe(RaftNode<C, Q, R> member) {
         Mono<Void> late = Mono.defer(() -> group.members().get().contains(member)
-                ? noProgress(member.id() + " has a call that never ends")
+                ? Mono.error(Finding.progress(describe(member.id() + " has a call that never ends")))
                 : Mono.empty());
         return probe(member).timeout(CALL_LIMIT, late, world);
     }
@@ -112,7 +118,11 @@ public final class ServingCheck<C, Q, R> {
                 .filter(this::stillLeads)
                 .delayUntil(leader -> untilServed(group.client()))
                 .repeatWhenEmpty(rounds -> rounds.delayElements(RETRY_PAUSE, world))
-                .timeout(LIMIT, noProgress("no leader settles and serves the client within " + LIMIT), world);
+                .timeout(
+                        LIMIT,
+                        Mono.error(() ->
+                                notServed(group.client(), "no leader settles and serves the client within " + LIMIT)),
+                        world);
     }
 
     private boolean stillLeads(RaftStatus leader) {
@@ -125,30 +135,25 @@ public final class ServingCheck<C, Q, R> {
         Mono<Finding> complaint = isSound.test(id) && isConnected(id, leader) && isCalm(id, leader)
                 ? untilServed(member)
                         .cast(Finding.class)
-                        .timeout(
-                                LIMIT,
-                                Mono.fromSupplier(() -> Finding.progress(describe(id + " does not serve"))),
-                                world)
+                        .timeout(LIMIT, Mono.fromSupplier(() -> notServed(member, id + " does not serve")), world)
                 : falseClaim(member, leader)
                         // Its connection may have failed only now, as when it had been stuck for a while.
-                        .flatMap(first -> Mono.delay(STEADY, world).then(falseClaim(member, leader)))
-                        .map(claim -> Finding.wording(describe(id + " " + claim)));
+                        .flatMap(first -> Mono.delay(STEADY, world).then(falseClaim(member, leader)));
         return complaint.filter(what -> group.members().get().contains(member));
     }
 
-    private Mono<String> falseClaim(RaftNode<C, Q, R> member, NodeId leader) {
+    private Mono<Finding> falseClaim(RaftNode<C, Q, R> member, NodeId leader) {
         return endingProbe(member)
-                .cast(String.class)
-                // On a very slow disk a session can expire during one write, although the member serves.
-                .onErrorComplete(RaftException.SessionExpired.class)
+                .cast(Finding.class)
                 .onErrorResume(RaftException.class, failure -> Mono.justOrEmpty(falseClaim(member, leader, failure)));
     }
 
-    private Optional<String> falseClaim(RaftNode<C, Q, R> member, NodeId leader, RaftException failure) {
+    private Optional<Finding> falseClaim(RaftNode<C, Q, R> member, NodeId leader, RaftException failure) {
         Diagnosis diagnosis = member.diagnosis();
         // The simulated clocks are wrong, which a member reports only if nothing else is.
         if (member.health().isReady() || diagnosis.isHealthy() || diagnosis.cause() == Diagnosis.Cause.CLOCK) {
-            return Optional.of("claims to be well, but fails with " + failure);
+            return Optional.of(explained(
+                    Finding.wording(describe(member.id() + " claims to be well, but fails with " + failure)), failure));
         }
         boolean namesConnection = Stream.concat(diagnosis.members().stream(), Stream.of(leader))
                 .anyMatch(peer ->
@@ -158,8 +163,34 @@ public final class ServingCheck<C, Q, R> {
                         && diagnosis.cause() != Diagnosis.Cause.NOT_ADDED
                         && !isConnected(member.id(), leader)
                         && !namesConnection
-                ? Optional.of("does not name a connection that fails: " + diagnosis.sentence())
+                ? Optional.of(Finding.wording(
+                        describe(member.id() + " does not name a connection that fails: " + diagnosis.sentence())))
                 : Optional.empty();
+    }
+
+    private Finding notServed(RaftClient<C, Q, R> client, String what) {
+        RaftException last = lastFailures.get(client);
+        return explained(Finding.progress(describe(what + (last == null ? "" : ", but fails with " + last))), last);
+    }
+
+    private Finding explained(Finding finding, @Nullable RaftException failure) {
+        boolean isExplained =
+                (failure instanceof RaftException.SessionExpired || failure instanceof RaftException.OutcomeUnknown)
+                        && group.leader()
+                                .map(RaftStatus::node)
+                                .filter(this::isSlowAndCutOff)
+                                .isPresent();
+        return isExplained ? finding.expectedAs(KnownLimit.SLOW_LEADER_STAYS) : finding;
+    }
+
+    private boolean isSlowAndCutOff(NodeId leader) {
+        List<RaftNode<C, Q, R>> members = group.members().get();
+        return !isSound.test(leader)
+                && members.stream().anyMatch(other -> !other.id().equals(leader) && !isConnected(leader, other.id()))
+                && members.stream()
+                        .filter(member -> member.id().equals(leader))
+                        .flatMap(member -> SlownessEvidence.of(member).stream())
+                        .anyMatch(own -> own.isConfirmed() && own.kind() == Slowness.Kind.DISK);
     }
 
     private boolean isConnected(NodeId one, NodeId other) {
@@ -176,13 +207,11 @@ public final class ServingCheck<C, Q, R> {
 
     private Mono<Void> untilServed(RaftClient<C, Q, R> through) {
         return probe(through)
+                .doOnError(RaftException.class, failure -> lastFailures.put(through, failure))
+                .doOnSuccess(served -> lastFailures.remove(through))
                 .retryWhen(Retry.fixedDelay(Long.MAX_VALUE, RETRY_PAUSE)
                         .filter(RaftException.class::isInstance)
                         .scheduler(world));
-    }
-
-    private <T> Mono<T> noProgress(String what) {
-        return Mono.error(() -> Finding.progress(describe(what)));
     }
 
     private String describe(String what) {

@@ -1,6 +1,8 @@
 package io.github.reactiveraft.test.chaos.verdict;
 
+import java.util.Optional;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A rule that a run has broken.
@@ -14,6 +16,7 @@ public final class Finding extends AssertionError {
     private static final long serialVersionUID = 1L;
 
     private final Kind kind;
+    private final @Nullable KnownLimit limit;
 
     /** The kinds of rules, the gravest first. */
     public enum Kind {
@@ -25,24 +28,25 @@ public final class Finding extends AssertionError {
         WORDING
     }
 
-    private Finding(Kind kind, String what) {
+    private Finding(Kind kind, String what, @Nullable KnownLimit limit) {
         super(what);
+        this.limit = limit;
         this.kind = kind;
     }
 
     /** Creates a finding on safety. */
     public static Finding safety(String what) {
-        return new Finding(Kind.SAFETY, what);
+        return new Finding(Kind.SAFETY, what, null);
     }
 
     /** Creates a finding on progress. */
     public static Finding progress(String what) {
-        return new Finding(Kind.PROGRESS, what);
+        return new Finding(Kind.PROGRESS, what, null);
     }
 
     /** Creates a finding on wording. */
     public static Finding wording(String what) {
-        return new Finding(Kind.WORDING, what);
+        return new Finding(Kind.WORDING, what, null);
     }
 
     /** Throws a finding on safety unless a rule holds. */
@@ -64,6 +68,19 @@ public final class Finding extends AssertionError {
         if (!holds) {
             throw wording(otherwise.get());
         }
+    }
+
+    /**
+     * The same finding as one that a known limit explains, so that it does not fail the run. The caller has tested the
+     * limit's condition. A finding on safety is never expected, and stays as it is.
+     */
+    public Finding expectedAs(KnownLimit known) {
+        return kind == Kind.SAFETY ? this : new Finding(kind, String.valueOf(getMessage()), known);
+    }
+
+    /** The known limit that explains this finding; empty if it is a violation. */
+    public Optional<KnownLimit> limit() {
+        return Optional.ofNullable(limit);
     }
 
     /** The kind of rule that is broken. */

@@ -68,6 +68,10 @@ public final class Findings {
     public void add(Finding finding) {
         if (finding.kind() == Finding.Kind.SAFETY) {
             simulation.fail(finding);
+        } else if (finding.limit().isPresent()) {
+            if (expected.add(finding.limit().get())) {
+                simulation.note("The known limit " + finding.limit().get() + ": " + finding.getMessage());
+            }
         } else if (!firsts.containsKey(finding.kind())) {
             simulation.note("A finding on " + finding.kind() + ": " + finding.getMessage());
             String what = "Seed " + simulation.seed() + " at " + simulation.elapsed() + ": " + finding.getMessage();
@@ -75,16 +79,14 @@ public final class Findings {
         }
     }
 
-    /**
-     * Notes a finding that a known limit explains. The caller has tested the limit's condition. A finding on safety is
-     * never expected, and fails the simulation all the same.
-     */
+    /** Notes a finding that a known limit explains, see {@link Finding#expectedAs}. */
     public void expect(KnownLimit limit, Finding finding) {
-        if (finding.kind() == Finding.Kind.SAFETY) {
-            add(finding);
-        } else if (expected.add(limit)) {
-            simulation.note("The known limit " + limit + ": " + finding.getMessage());
-        }
+        add(finding.expectedAs(limit));
+    }
+
+    /** Whether the run has met this known limit so far. */
+    public boolean hasMet(KnownLimit limit) {
+        return expected.contains(limit);
     }
 
     /** Notes that safety could not be judged completely, which fails a sweep too. */

@@ -3,10 +3,48 @@ package io.github.reactiveraft.test.chaos.verdict;
 /**
  * The named expectations: what the library is known not to do. A run that meets one is counted under its name, and does
  * not fail. Each has a narrow condition on the facts of the run, which the check that meets it tests.
- * {@code KnownLimitsTest} shows each of them, and so fails when one has been lifted and must be removed here.
+ * {@code KnownLimitsTest} shows all but {@link #DAMAGED_BEFORE_ADMISSION}, and so fails when one has been lifted and
+ * must be removed here.
  */
 public enum KnownLimit {
-    ;
+
+    /**
+     * The condition: a call fails with an expired session or an unknown outcome, and the leader has a faulty machine,
+     * has confirmed that its own disk is slow, and is not connected both ways with another member that runs.
+     */
+    SLOW_LEADER_STAYS("A leader with a slow disk does not give way while it is cut off from a follower, although the"
+            + " others could do without it. Writes are then so slow that sessions expire, and the members report no"
+            + " problem. It should hand over."),
+
+    /**
+     * The condition: the leader had evidence of its own slowness when the faults ended, that slowness is confirmed and
+     * ongoing when it hands over, and it does so once, in the first 3 s after the cluster has converged.
+     */
+    HANDOVER_AFTER_SLOWNESS("A leader judges its speed by figures that are up to two rounds old, so it may hand over"
+            + " just after its slowness has ended."),
+
+    /**
+     * The condition: an initial member has not been admitted, and the admitted voters whose data is neither damaged nor
+     * lost are no majority. Each member must be unready, and must name one of those causes.
+     */
+    LATE_MEMBER_CANNOT_VOTE("An initial member that has missed the bootstrap votes only after a leader has admitted"
+            + " it. If another member's data is damaged before that, there may be no majority until an operator"
+            + " recovers the cluster."),
+
+    /**
+     * The condition: a member that was never admitted has a damaged log, and the leader's diagnosis names it as a node
+     * of another cluster.
+     */
+    DAMAGED_BEFORE_ADMISSION("A log that is damaged before its member was first admitted cannot be told from that of a"
+            + " cluster without an id, so the leader keeps that member out until an operator empties its directory."),
+
+    /** The condition: a new version is not in force, and a member is lost for good or has a fault that stays. */
+    SWITCH_NEEDS_ALL_MEMBERS("A new command version or feature level comes into force only when every member has said"
+            + " that it supports it, so a member that cannot answer holds it up."),
+
+    /** The condition: there are two members, one cannot open connections, and the one problem names the other. */
+    EITHER_END_OF_TWO("With only two members, nothing tells at which end their connection is broken, so the report may"
+            + " name the other one.");
 
     private final String reason;
 

@@ -1,0 +1,96 @@
+package io.github.reactiveraft.test.chaos;
+
+import io.github.reactiveraft.api.Diagnosis;
+import io.github.reactiveraft.api.RaftNode;
+import io.github.reactiveraft.api.StorageHealth;
+import io.github.reactiveraft.api.model.Membership;
+import io.github.reactiveraft.core.protocol.Quorum;
+import io.github.reactiveraft.test.chaos.verdict.Finding;
+import io.github.reactiveraft.test.sim.SimCluster;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
+
+/** The initial members that have missed the bootstrap. They cannot vote before a leader has admitted them. */
+final class LateMembers {
+
+    private final SimCluster<?, ?, ?> cluster;
+    private final int initialMemberCount;
+
+    LateMembers(SimCluster<?, ?, ?> cluster, int initialMemberCount) {
+        this.cluster = cluster;
+        this.initialMemberCount = initialMemberCount;
+    }
+
+    /** Whether there is a late member, and the other voters have no majority without these. */
+    boolean needAnyOf(IntPredicate nodes) {
+        IntPredicate counts = node -> !isLate(node) && !nodes.test(node);
+        Membership members = cluster.checks().membership();
+        boolean hasMajority = members.equals(Membership.NONE)
+                ? 2 * IntStream.range(0, initialMemberCount).filter(counts).count() > initialMemberCount
+                : new Quorum(members).isReached(voter -> counts.test(cluster.number(voter)));
+        return !hasMajority && IntStream.range(0, cluster.size()).anyMatch(this::isLate);
+    }
+
+    /** The condition of {@link KnownLimit#LATE_MEMBER_CANNOT_VOTE}. */
+    boolean leaveNoMajority() {
+        return needAnyOf(this::isSpoiled);
+    }
+
+    /** Throws a finding unless every voter that runs is unready, and names a true cause of the lack of a majority. */
+    void requireTrueDiagnoses() {
+        for (int node = 0; node < cluster.size(); node++) {
+            RaftNode<?, ?, ?> running = cluster.node(node).orElse(null);
+            if (running != null && isVoter(node) && !isLost(node)) {
+                Diagnosis found = running.diagnosis();
+                Finding.requireWording(
+                        !running.health().isReady() && isTrue(found),
+                        () -> running.id() + " does not say that late and damaged members leave no majority: "
+                                + running.health().readiness() + ", " + found);
+            }
+        }
+    }
+
+    private boolean isTrue(Diagnosis found) {
+        IntPredicate hasCause = switch (found.cause()) {
+            case NOT_ADDED -> this::isLate;
+            case LOG_DAMAGED -> this::isSpoiled;
+            case DATA_LOST, DATA_OUTDATED, UNREACHABLE -> this::isLost;
+            default -> node -> false;
+        };
+        return !found.members().isEmpty()
+                && found.members().stream().mapToInt(cluster::number).allMatch(hasCause);
+    }
+
+    /** Until the first commit, only their empty logs tell who is late. */
+    private boolean isLate(int node) {
+        Membership members = cluster.checks().membership();
+        if (members.equals(Membership.NONE)) {
+            return isVoter(node)
+                    && !hasEntries(node)
+                    && IntStream.range(0, cluster.size()).anyMatch(this::hasEntries);
+        }
+        return isVoter(node)
+                && members.dataOf(cluster.id(node)) == 0
+                && members.voters().stream().anyMatch(voter -> members.dataOf(voter) != 0);
+    }
+
+    private boolean hasEntries(int node) {
+        return cluster.checks().disk(cluster.id(node)).log().lastIndex() > 0;
+    }
+
+    private boolean isVoter(int node) {
+        Membership members = cluster.checks().membership();
+        return members.equals(Membership.NONE) ? node < initialMemberCount : members.hasVoter(cluster.id(node));
+    }
+
+    private boolean isSpoiled(int node) {
+        return isLost(node)
+                || cluster.status(node)
+                        .filter(status -> status.storage() == StorageHealth.DAMAGED)
+                        .isPresent();
+    }
+
+    private boolean isLost(int node) {
+        return cluster.checks().isLost(cluster.id(node));
+    }
+}
