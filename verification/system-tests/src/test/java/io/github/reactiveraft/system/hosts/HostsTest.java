@@ -8,10 +8,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.reactiveraft.api.Members;
+import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.RaftAdmin;
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.host.GroupSpec;
 import io.github.reactiveraft.api.host.HostAdmin;
 import io.github.reactiveraft.api.host.HostStatus;
+import io.github.reactiveraft.api.host.internal.CatalogCodecs;
+import io.github.reactiveraft.api.session.MemberReport;
+import io.github.reactiveraft.api.session.ProblemCode;
 import io.github.reactiveraft.core.Backups;
 import io.github.reactiveraft.core.backup.Backup;
 import io.github.reactiveraft.core.backup.BackupProgress;
@@ -22,13 +27,17 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.test.StepVerifier;
@@ -37,12 +46,14 @@ class HostsTest {
     @TempDir
     Path root;
 
-    @Test
+    /** With the defaults, a host that a busy machine makes slow gets no leaders, which the report then has to say. */
+    @ParameterizedTest(name = "defaults: {0}")
+    @ValueSource(booleans = {true, false})
     @Tag("sweep")
-    void hostsComeAndGoUnderLoad() {
-        // On a busy machine a host really is slow at times, and would then get no leaders.
-        try (LocalHosts hosts =
-                new LocalHosts(root, server -> server.handOverWhenSlow(false).probation(Duration.ZERO))) {
+    void hostsComeAndGoUnderLoad(boolean hasDefaults) {
+        try (LocalHosts hosts = new LocalHosts(
+                root,
+                server -> hasDefaults ? server : server.handOverWhenSlow(false).probation(Duration.ZERO))) {
             GroupSpec spec = GroupSpec.of("orders", "sum").withShards(10);
             await(hosts.admin.createGroup(spec));
             AtomicBoolean isLoaded = new AtomicBoolean(true);
@@ -60,17 +71,46 @@ class HostsTest {
             await(hosts.admin.addHost(id(4), hosts.address(4)).mergeWith(hosts.admin.addHost(id(5), hosts.address(5))));
             assertThat(value(hosts.admin.awaitBalance().last()).hosts().values())
                     .hasSize(5)
-                    .allMatch(host -> host.replicaCount() == 6 && host.leaderCount() == 2);
+                    .allMatch(host -> host.replicaCount() == 6);
+            requireLeaders(hosts, hasDefaults, List.of(2, 2, 2, 2, 2));
 
             await(Flux.just(id(1), id(2))
                     .flatMap(host -> hosts.admin.drainHost(host).then(hosts.admin.removeHost(host))));
-            assertThat(value(hosts.admin.awaitBalance().last()).hosts().values())
-                    .extracting(HostStatus::leaderCount)
-                    .containsExactlyInAnyOrder(3, 3, 4);
+            requireLeaders(hosts, hasDefaults, List.of(3, 3, 4));
             until(() -> hosts.groupDirectories(1).isEmpty());
             isLoaded.set(false);
             await(Mono.fromFuture(load));
         }
+    }
+
+    /** @param mayAvoidHosts if so, a host may have too few, as soon as the report says that it is or was slow */
+    private static void requireLeaders(LocalHosts hosts, boolean mayAvoidHosts, List<Integer> even) {
+        RaftAdmin catalog =
+                hosts.client.group(HostAdmin.CATALOG_GROUP, new CatalogCodecs()).admin();
+        until(() -> {
+            Collection<HostStatus> balanced =
+                    value(hosts.admin.awaitBalance().last()).hosts().values();
+            List<Integer> counts =
+                    balanced.stream().map(HostStatus::leaderCount).sorted().toList();
+            if (!mayAvoidHosts) {
+                assertThat(counts).isEqualTo(even);
+            }
+            List<NodeId> withTooFew = balanced.stream()
+                    .filter(host -> host.leaderCount() < even.get(0))
+                    .map(HostStatus::id)
+                    .toList();
+            return counts.equals(even)
+                    || (!withTooFew.isEmpty() && avoided(catalog).containsAll(withTooFew));
+        });
+    }
+
+    private static List<NodeId> avoided(RaftAdmin catalog) {
+        return value(MemberReport.from(catalog, null)).stream()
+                .flatMap(MemberReport::allProblems)
+                .filter(problem ->
+                        problem.code() == ProblemCode.SLOW_MEMBER || problem.code() == ProblemCode.ON_PROBATION)
+                .flatMap(problem -> Stream.ofNullable(problem.member()))
+                .toList();
     }
 
     @Test
