@@ -33,7 +33,8 @@ final class LateMembers {
 
     /** The condition of {@link KnownLimit#LATE_MEMBER_CANNOT_VOTE}. */
     boolean leaveNoMajority() {
-        return needAnyOf(this::isSpoiled);
+        return needAnyOf(this::isSpoiled)
+                && IntStream.range(0, cluster.size()).filter(this::isVoter).anyMatch(this::isSpoiled);
     }
 
     /** Throws a finding unless every voter that runs is unready, and names a true cause of the lack of a majority. */
@@ -61,13 +62,11 @@ final class LateMembers {
                 && found.members().stream().mapToInt(cluster::number).allMatch(hasCause);
     }
 
-    /** Until the first commit, only their empty logs tell who is late. */
+    /** Between the first election and the first commit, only their empty logs tell who is late. */
     private boolean isLate(int node) {
         Membership members = cluster.checks().membership();
         if (members.equals(Membership.NONE)) {
-            return isVoter(node)
-                    && !hasEntries(node)
-                    && IntStream.range(0, cluster.size()).anyMatch(this::hasEntries);
+            return isVoter(node) && !hasEntries(node) && cluster.checks().hasHadLeader();
         }
         return isVoter(node)
                 && members.dataOf(cluster.id(node)) == 0

@@ -24,8 +24,8 @@ public enum KnownLimit {
             + " just after its slowness has ended."),
 
     /**
-     * The condition: an initial member has not been admitted, and the admitted voters whose data is neither damaged nor
-     * lost are no majority. Each member must be unready, and must name one of those causes.
+     * The condition: an initial member has not been admitted, a voter's data is damaged or lost, and the other voters
+     * are no majority. Each member must be unready, and must name one of those causes.
      */
     LATE_MEMBER_CANNOT_VOTE("An initial member that has missed the bootstrap votes only after a leader has admitted"
             + " it. If another member's data is damaged before that, there may be no majority until an operator"
