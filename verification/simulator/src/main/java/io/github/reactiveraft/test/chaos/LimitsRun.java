@@ -100,9 +100,12 @@ final class LimitsRun {
     private void recover() {
         new Convergence(cluster, machines, members -> clients.untilServed()).check();
         // A member that is lost for good holds the rollback up.
-        Finding.requireProgress(
-                finishes(clients.recovery(!isMigrated || machines.trusted().size() == cluster.size())),
-                () -> "The recovery did not finish in " + RECOVERY + ". " + clients.lastNews());
+        if (!finishes(clients.recovery(!isMigrated || machines.trusted().size() == cluster.size()))) {
+            Finding late = Finding.progress("The recovery did not finish in " + RECOVERY + ". " + clients.lastNews());
+            throw clients.hasFirstEventsOfMoreThan(plan.limits().entryBytes())
+                    ? late.expectedAs(KnownLimit.BACKLOG_EXCEEDS_ENTRY_LIMIT)
+                    : late;
+        }
     }
 
     private Mono<?> operate() {

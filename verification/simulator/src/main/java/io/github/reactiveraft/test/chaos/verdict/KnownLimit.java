@@ -42,6 +42,11 @@ public enum KnownLimit {
     SWITCH_NEEDS_ALL_MEMBERS("A new command version or feature level comes into force only when every member has said"
             + " that it supports it, so a member that cannot answer holds it up."),
 
+    /** The condition: a consumer does not catch up, and its first 100 events take more than {@code entryBytes}. */
+    BACKLOG_EXCEEDS_ENTRY_LIMIT("A worker gets up to 100 events or 1 MiB with its lease, whatever the limit for results"
+            + " is. If that is lower, the result is lost each time, and the consumer stands still without a warning. It"
+            + " should get fewer events."),
+
     /** The condition: there are two members, one cannot open connections, and the one problem names the other. */
     EITHER_END_OF_TWO("With only two members, nothing tells at which end their connection is broken, so the report may"
             + " name the other one.");
