@@ -14,9 +14,11 @@ import java.util.stream.IntStream;
 final class LateMembers {
 
     private final SimCluster<?, ?, ?> cluster;
+    private final Recognition recognition;
     private final int initialMemberCount;
 
-    LateMembers(SimCluster<?, ?, ?> cluster, int initialMemberCount) {
+    LateMembers(SimCluster<?, ?, ?> cluster, Recognition recognition, int initialMemberCount) {
+        this.recognition = recognition;
         this.cluster = cluster;
         this.initialMemberCount = initialMemberCount;
     }
@@ -62,19 +64,17 @@ final class LateMembers {
                 && found.members().stream().mapToInt(cluster::number).allMatch(hasCause);
     }
 
-    /** Between the first election and the first commit, only their empty logs tell who is late. */
+    /** Between the first election and the first commit, each member is late that has not stored the cluster's id. */
     private boolean isLate(int node) {
         Membership members = cluster.checks().membership();
         if (members.equals(Membership.NONE)) {
-            return isVoter(node) && !hasEntries(node) && cluster.checks().hasHadLeader();
+            return isVoter(node)
+                    && !recognition.hasHadData(node)
+                    && cluster.checks().hasHadLeader();
         }
         return isVoter(node)
                 && members.dataOf(cluster.id(node)) == 0
                 && members.voters().stream().anyMatch(voter -> members.dataOf(voter) != 0);
-    }
-
-    private boolean hasEntries(int node) {
-        return cluster.checks().disk(cluster.id(node)).log().lastIndex() > 0;
     }
 
     private boolean isVoter(int node) {
@@ -90,6 +90,6 @@ final class LateMembers {
     }
 
     private boolean isLost(int node) {
-        return cluster.checks().isLost(cluster.id(node));
+        return cluster.checks().isLost(cluster.id(node)) || recognition.hasOtherData(node);
     }
 }

@@ -53,7 +53,7 @@ final class Machines {
         this.cluster = cluster;
         this.initialMemberCount = plan.nodeCount();
         this.recognition = new Recognition(cluster, this, plan);
-        this.lateMembers = new LateMembers(cluster, initialMemberCount);
+        this.lateMembers = new LateMembers(cluster, recognition, initialMemberCount);
         this.random = cluster.simulation().random("members");
         this.disks = new MachineDisks(cluster, this, random);
         this.world = cluster.simulation().scheduler();

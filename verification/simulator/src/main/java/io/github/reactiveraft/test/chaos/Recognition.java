@@ -60,6 +60,18 @@ final class Recognition {
                 && now.members().values().stream().anyMatch(member -> member.data() != 0);
     }
 
+    /** Whether a node has had something to lose. The uncommitted entries of a bootstrap do not count. */
+    boolean hasHadData(int node) {
+        return withData.contains(cluster.id(node));
+    }
+
+    /** Whether a member has got a new disk, and the membership still names its former one. */
+    boolean hasOtherData(int node) {
+        Membership now = cluster.checks().membership();
+        NodeId id = cluster.id(node);
+        return now.hasMember(id) && now.dataOf(id) != 0 && !cluster.checks().counts(id, now);
+    }
+
     /** Whether every other member has on disk that this member has started since. */
     boolean isMetByAllSince(int node, Incarnation then) {
         return machines.trusted().stream()

@@ -53,7 +53,8 @@ final class ServingPhases<C, Q, R> {
     void keepFaults(Nemesis nemesis) {
         List<NodeId> majority = nemesis.healMajority();
         cluster.simulation().note(majority + " are healthy, and all other faults stay");
-        check(majority::contains);
+        // Beside a late member all are repaired, also one whose new disk no operator has added.
+        check(id -> majority.contains(id) && !machines.recognition().hasOtherData(cluster.number(id)));
     }
 
     /** Gives the healed cluster {@link LastingFaults} for the rest of the run, or until the result ends them. */
