@@ -13,24 +13,30 @@ import io.github.reactiveraft.api.host.GroupSpec;
 import io.github.reactiveraft.api.host.HostClient;
 import io.github.reactiveraft.api.session.ClientBounds;
 import io.github.reactiveraft.core.storage.StorageSettings;
+import io.github.reactiveraft.test.sim.Disturbance;
+import io.github.reactiveraft.test.sim.Fault;
 import io.github.reactiveraft.test.sim.Firewall;
 import io.github.reactiveraft.test.sim.SimCluster;
 import io.github.reactiveraft.test.sim.SimHost;
 import io.github.reactiveraft.test.sim.SimHosts;
 import io.github.reactiveraft.test.sim.SimMachines;
 import io.github.reactiveraft.test.sim.SimNetwork;
+import io.netty.buffer.PooledByteBufAllocator;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.reactivestreams.Publisher;
+import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Scheduler;
 
 /** The production client sees the simulated network as it would see a real one. */
 class RemoteClientsTest {
@@ -38,6 +44,7 @@ class RemoteClientsTest {
     private static final NodeId NAME = NodeId.of("c1");
     private static final Duration SECOND = Duration.ofSeconds(1);
 
+    private final long pooledBytesBefore = pooledBytes();
     private final SimCluster<String, String, String> cluster = SimCluster.of(Echo::new, spec -> spec.seed(1));
     private final SimNetwork network = cluster.network();
     private final RaftClient<String, String, String> client =
@@ -89,6 +96,11 @@ class RemoteClientsTest {
         return result.join();
     }
 
+    /** Requests and batches are encoded in Netty's shared pool, and not in the buffers of a channel. */
+    private static long pooledBytes() {
+        return PooledByteBufAllocator.DEFAULT.pinnedDirectMemory() + PooledByteBufAllocator.DEFAULT.pinnedHeapMemory();
+    }
+
     private Duration timeOf(String command) {
         Duration before = cluster.simulation().elapsed();
         assertThat(await(cluster, client.submit(command))).isEqualTo(command);
@@ -111,9 +123,11 @@ class RemoteClientsTest {
 
     /** Each channel checks its buffers a second after its end. */
     @AfterEach
-    void close() {
+    void noBufferHasLeaked() {
         await(cluster, client.close());
         cluster.advance(SECOND.multipliedBy(3));
+
+        assertThat(pooledBytes()).isEqualTo(pooledBytesBefore);
     }
 
     @Test
@@ -172,6 +186,29 @@ class RemoteClientsTest {
         Mono<Throwable> failure = client.submit("second").cast(Throwable.class).onErrorResume(Mono::just);
 
         assertThat(await(cluster, failure)).isInstanceOf(RaftException.Unavailable.class);
+    }
+
+    @Test
+    void cancellationsResetsAndCrashesInTheMiddleOfLargePayloadsLeakNoBuffer() {
+        RandomGenerator random = cluster.simulation().random("test");
+        Scheduler world = cluster.simulation().scheduler();
+        network.model(network.model().withDisturbance(Disturbance.NONE.withResets(30)));
+        network.linksOf(NAME).forEach(link -> link.narrow(500_000));
+        Disposable load = Flux.interval(Duration.ofMillis(20), world)
+                .map(tick -> "x".repeat(random.nextInt(10) == 0 ? 150_000 : 10))
+                .flatMap(text -> (random.nextBoolean() ? client.submit(text) : client.read(text))
+                        .take(Duration.ofMillis(random.nextInt(1_000)), world)
+                        .onErrorComplete(RaftException.class))
+                .subscribe(answer -> {}, cluster.simulation()::fail);
+
+        for (int node = 0; node < cluster.size(); node++) {
+            cluster.advance(SECOND.multipliedBy(3));
+            cluster.kill(node);
+            cluster.start(node);
+        }
+        load.dispose();
+
+        assertThat(network.faultCounts().count(Fault.RESET)).isPositive();
     }
 
     @Test
