@@ -33,7 +33,7 @@ final class LateMembers {
         return !hasMajority && IntStream.range(0, cluster.size()).anyMatch(this::isLate);
     }
 
-    /** The condition of {@link KnownLimit#LATE_MEMBER_CANNOT_VOTE}. */
+    /** The condition of the known limit {@code LATE_MEMBER_CANNOT_VOTE}. */
     boolean leaveNoMajority() {
         return needAnyOf(this::isSpoiled)
                 && IntStream.range(0, cluster.size()).filter(this::isVoter).anyMatch(this::isSpoiled);
