@@ -5,6 +5,7 @@ import io.github.reactiveraft.api.RaftException.OutcomeUnknown;
 import io.github.reactiveraft.api.RaftException.SessionExpired;
 import io.github.reactiveraft.api.internal.ClientSessions;
 import io.github.reactiveraft.api.internal.HeldTicket;
+import io.github.reactiveraft.api.internal.RefusalListener;
 import io.github.reactiveraft.api.internal.Tuning;
 import io.github.reactiveraft.api.internal.compat.LegacyOverload;
 import io.github.reactiveraft.api.model.Ticket;
@@ -114,6 +115,9 @@ public final class CommandSession {
             Supplier<Duration> left,
             boolean mayBeginAnew) {
         RaftException known = known(failure);
+        if (known.isDefinitelyNotDone()) {
+            RefusalListener.of(timers).onRefused(ticket, known);
+        }
         if (LegacyOverload.is(known)) {
             held.giveBackAfterFirstAttempt();
         } else {

@@ -29,6 +29,7 @@ final class ClusterObserver implements NetworkObserver {
     private final SafetyChecks checks;
     private final String prefix;
     private final CommitAtOnce commitAtOnce = new CommitAtOnce();
+    private final RefusedAttempts.OfGroup refusals;
     private final List<NodeObserver> observers = new ArrayList<>();
 
     private record Step(String prefix, NodeId node, Event event, RaftView view) {
@@ -52,6 +53,7 @@ final class ClusterObserver implements NetworkObserver {
         this.prefix = prefix;
         this.simulation = simulation;
         this.checks = checks;
+        this.refusals = simulation.refusedAttempts().new OfGroup();
     }
 
     void observe(NodeObserver observer) {
@@ -104,6 +106,11 @@ final class ClusterObserver implements NetworkObserver {
         note(node, new Step(prefix, node, event, view), Fingerprint.combine(where, view.commitIndex()));
         check(node, () -> {
             checks.onStep(node, effects, view);
+            for (Effect effect : effects) {
+                if (effect instanceof Effect.Accepted accepted) {
+                    refusals.onAccepted(accepted);
+                }
+            }
             commitAtOnce.onStep(node, event, view, checks.disk(node));
         });
         observers.forEach(observer -> observer.onStep(node, effects, view));
@@ -115,6 +122,7 @@ final class ClusterObserver implements NetworkObserver {
             return 0;
         }
         try {
+            refusals.onExecuted(id);
             return checks.onApplied(node, id, payload);
         } catch (Violation violation) {
             fail(violation);

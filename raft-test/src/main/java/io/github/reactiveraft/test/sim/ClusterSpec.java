@@ -30,8 +30,6 @@ public final class ClusterSpec {
     private boolean mayReplicasDiffer;
     private boolean hasElectionOrder;
     private boolean hasExactClocks;
-    private boolean distortsLimits;
-    private boolean hasExtremeLimits;
     private int maxFeatureLevel = Integer.MAX_VALUE;
     private LeaderPolicy leaders = LeaderPolicy.DEFAULTS;
     private Media media = (simulation, node) -> new MemoryDisk(new MemoryStorage());
@@ -145,21 +143,6 @@ public final class ClusterSpec {
     }
 
     /**
-     * Lets the seed make the library's internal limits tiny or huge, such as the sizes of batches and windows and the
-     * lengths of turns, so that rare paths become common. The cluster must still be safe, and make progress.
-     */
-    public ClusterSpec distortLimits() {
-        this.distortsLimits = true;
-        return this;
-    }
-
-    /** Like {@link #distortLimits}, but with values at which only the safety of the cluster is promised. */
-    public ClusterSpec distortLimitsToExtremes() {
-        this.hasExtremeLimits = true;
-        return distortLimits();
-    }
-
-    /**
      * Limits the feature level of all members, see {@link io.github.reactiveraft.core.RaftServer#maxFeatureLevel}. With
      * level 0, the cluster gets no id.
      */
@@ -234,9 +217,6 @@ public final class ClusterSpec {
                 reproduction.isEmpty() ? Simulation.ofSeed(seed) : Simulation.ofSeed(seed, reproduction);
         if (hasExactClocks) {
             simulation.useExactClocks();
-        }
-        if (distortsLimits) {
-            simulation.distortLimits(hasExtremeLimits);
         }
         return simulation;
     }

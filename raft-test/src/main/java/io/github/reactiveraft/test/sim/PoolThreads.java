@@ -114,6 +114,8 @@ final class PoolThreads {
 
         private void run() {
             thread = Thread.currentThread();
+            // Reactor catches what its tasks throw, and passes it to this handler.
+            Thread.currentThread().setUncaughtExceptionHandler((own, failure) -> thrown = failure);
             Runnable endOfTurns = SignalTurn.simulate(pauses);
             try {
                 action.run();

@@ -74,6 +74,13 @@ public abstract class SimMachines {
                 .sum();
     }
 
+    /** How often a replica of the application's groups has given up its log for the snapshot of another. */
+    public long takenOverCount() {
+        return applicationGroups().stream()
+                .mapToLong(group -> group.checks().takenOverCount())
+                .sum();
+    }
+
     /** The groups that run the application's state machines. */
     abstract Collection<SimGroup> applicationGroups();
 

@@ -1,7 +1,10 @@
 package io.github.reactiveraft.test.sim;
 
+import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.internal.Limit;
+import io.github.reactiveraft.api.internal.RefusalListener;
 import io.github.reactiveraft.api.internal.Tuning;
+import io.github.reactiveraft.api.model.Ticket;
 import io.github.reactiveraft.tables.internal.client.RunningEffects;
 import io.github.reactiveraft.tables.internal.client.SkippingScheduler;
 import java.util.ArrayDeque;
@@ -24,7 +27,7 @@ import reactor.core.scheduler.Schedulers;
  * <p>After {@link #dispose} it refuses tasks, as Reactor asks for. When its process was killed it swallows them: nobody
  * is left there who could be told.
  */
-final class SimScheduler implements SkippingScheduler, Tuning {
+final class SimScheduler implements SkippingScheduler, Tuning, RefusalListener {
     /** As many as the shared pool for blocking calls has on two processors. */
     private static final int EFFECT_THREAD_COUNT = 20;
 
@@ -111,6 +114,11 @@ final class SimScheduler implements SkippingScheduler, Tuning {
     @Override
     public long valueOf(Limit limit) {
         return simulation.tuning().valueOf(limit);
+    }
+
+    @Override
+    public void onRefused(Ticket ticket, RaftException refusal) {
+        simulation.refusedAttempts().onRefused(ticket, refusal);
     }
 
     @Override

@@ -41,6 +41,7 @@ public final class Simulation {
     private final TaskScope world = new TaskScope(null);
     private final NodeLogs logs = new NodeLogs(this::author, this::isOwnThread);
     private final PoolThreads poolThreads = new PoolThreads(this::scheduler);
+    private final RefusedAttempts refusedAttempts = new RefusedAttempts(this::fail);
     private Tuning tuning = Tuning.PRODUCTION;
     private boolean hasPools;
     private TaskScope running = world;
@@ -298,6 +299,10 @@ public final class Simulation {
         quietly(() -> poolThreads.abandon(any -> true));
     }
 
+    RefusedAttempts refusedAttempts() {
+        return refusedAttempts;
+    }
+
     PoolThreads poolThreads() {
         return poolThreads;
     }
@@ -311,18 +316,19 @@ public final class Simulation {
         return hasPools;
     }
 
-    /** Call it before any process starts. */
-    void distortLimits(boolean isExtreme) {
+    /**
+     * Lets the seed make the library's internal limits tiny or huge, such as the sizes of batches and windows and the
+     * lengths of turns, so that rare paths become common. Call it before any node or client starts.
+     *
+     * @param isExtreme whether to include values at which the cluster is only safe, and need not make progress
+     */
+    public void distortLimits(boolean isExtreme) {
         tuning = new Distortion(random("limits"), isExtreme);
+        note("The internal limits are " + tuning);
     }
 
     Tuning tuning() {
         return tuning;
-    }
-
-    /** The internal limits that differ from those of production, for people. */
-    public String distortedLimits() {
-        return tuning instanceof Distortion ? tuning.toString() : "none";
     }
 
     /** Processes that start from now on have a wall clock without an error. */

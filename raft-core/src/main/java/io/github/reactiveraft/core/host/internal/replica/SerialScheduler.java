@@ -1,7 +1,10 @@
 package io.github.reactiveraft.core.host.internal.replica;
 
+import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.internal.Limit;
+import io.github.reactiveraft.api.internal.RefusalListener;
 import io.github.reactiveraft.api.internal.Tuning;
+import io.github.reactiveraft.api.model.Ticket;
 import io.github.reactiveraft.api.spi.NodeTime;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -21,7 +24,7 @@ import reactor.core.scheduler.Schedulers;
  * end of the pool's queue. So a group that floods or blocks takes one thread at most. Reactor's own workers either keep
  * to one thread or never yield it. Callers limit the queue.
  */
-public final class SerialScheduler extends TimedScheduler {
+public final class SerialScheduler extends TimedScheduler implements RefusalListener {
     private static final Logger LOG = LoggerFactory.getLogger(SerialScheduler.class);
 
     private final Executor pool;
@@ -60,6 +63,11 @@ public final class SerialScheduler extends TimedScheduler {
     @Override
     public long valueOf(Limit limit) {
         return Tuning.of(time).valueOf(limit);
+    }
+
+    @Override
+    public void onRefused(Ticket ticket, RaftException refusal) {
+        RefusalListener.of(timers).onRefused(ticket, refusal);
     }
 
     @Override
