@@ -116,11 +116,33 @@
                     </execution>
                 </executions>
             </plugin>
+
+            <!-- For the simulator's tests. -->
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-jar-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <id>audited-machine</id>
+                        <goals>
+                            <goal>test-jar</goal>
+                        </goals>
+                        <configuration>
+                            <includes>
+                                <include>**/AuditedMachine.class</include>
+                                <include>**/DiskTwin.class</include>
+                                <include>**/LogAudit*.class</include>
+                                <include>**/LogEntryContext.class</include>
+                            </includes>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
         </plugins>
     </build>
 
     <profiles>
-        <!-- The build of the demo lacks these modules, and Maven would warn of that. -->
+        <!-- The build of the demo lacks this module, and Maven would warn of that. -->
         <profile>
             <id>whole</id>
             <activation>
@@ -133,12 +155,6 @@
                 <dependency>
                     <groupId>io.github.reactiveraft</groupId>
                     <artifactId>raft-test</artifactId>
-                    <scope>test</scope>
-                </dependency>
-                <dependency>
-                    <groupId>io.github.reactiveraft</groupId>
-                    <artifactId>raft-simulator</artifactId>
-                    <version>${project.version}</version>
                     <scope>test</scope>
                 </dependency>
             </dependencies>

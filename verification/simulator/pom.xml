@@ -29,6 +29,10 @@
             <artifactId>raft-transport-rsocket</artifactId>
         </dependency>
         <dependency>
+            <groupId>io.github.reactiveraft</groupId>
+            <artifactId>raft-recipes</artifactId>
+        </dependency>
+        <dependency>
             <!-- The simulated clusters need it at run time, and the parent has it only for tests. -->
             <groupId>io.projectreactor</groupId>
             <artifactId>reactor-test</artifactId>
@@ -62,6 +66,13 @@
         <dependency>
             <groupId>io.github.reactiveraft</groupId>
             <artifactId>raft-test</artifactId>
+            <version>${project.version}</version>
+            <type>test-jar</type>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.github.reactiveraft</groupId>
+            <artifactId>raft-recipes</artifactId>
             <version>${project.version}</version>
             <type>test-jar</type>
             <scope>test</scope>

@@ -14,6 +14,7 @@ import io.github.reactiveraft.test.chaos.verdict.Verdicts;
 import io.github.reactiveraft.test.sim.ClusterSpec;
 import io.github.reactiveraft.test.sim.Fault;
 import io.github.reactiveraft.test.sim.SimCluster;
+import io.github.reactiveraft.test.sim.SimMachines;
 import io.github.reactiveraft.test.wire.RSocketCodec;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -77,10 +78,10 @@ public final class ChaosRun {
         return of(plan, reproduction, Nemesis::new);
     }
 
-    /** Runs a plan on this thread and hands over everything that happens, in words, one event a line. */
-    public static ChaosReport replay(ChaosPlan plan, String reproduction, Consumer<String> events) {
+    /** Runs a plan on this thread, after the caller has prepared its cluster. */
+    static ChaosReport prepared(ChaosPlan plan, String reproduction, Consumer<SimMachines> preparation) {
         ChaosRun run = new ChaosRun(plan, reproduction, Nemesis::new);
-        run.cluster.simulation().listen(events);
+        preparation.accept(run.cluster);
         return run.run();
     }
 

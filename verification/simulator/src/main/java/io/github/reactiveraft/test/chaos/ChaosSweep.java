@@ -4,7 +4,6 @@ import io.github.reactiveraft.test.sim.ManyRuns;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.IntToLongFunction;
 
 /**
  * A way to have many runs, a few at a time.
@@ -20,21 +19,12 @@ public record ChaosSweep(int threadCount, BooleanSupplier mayGoOn, Consumer<Chao
      *
      * @throws IllegalStateException if a run did not even come to an end, or the thread is interrupted
      */
-    public void seeds(long from, int count, String reproduction) {
-        run(count, number -> from + number, reproduction);
-    }
-
-    /** Like {@link #seeds}, but runs only seeds in which an operator makes mistakes, until there were so many. */
-    public void mistakes(long from, int count, String reproduction) {
-        run(count, number -> SweepSeeds.withMistakes(from, number), reproduction);
-    }
-
-    private void run(int count, IntToLongFunction seeds, String reproduction) {
+    public void seeds(SeedKind kind, long from, int count, String reproduction) {
         ManyRuns.run(
                 threadCount,
                 count,
                 mayGoOn,
-                number -> SweepSeeds.run(seeds.applyAsLong(number), reproduction + seeds.applyAsLong(number)),
+                number -> kind.run(from + number, reproduction + (from + number) + " --kind " + kind.of(from + number)),
                 listener);
     }
 

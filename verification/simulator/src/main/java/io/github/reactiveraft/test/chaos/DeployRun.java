@@ -11,6 +11,7 @@ import io.github.reactiveraft.test.chaos.verdict.Findings;
 import io.github.reactiveraft.test.chaos.verdict.KnownLimit;
 import io.github.reactiveraft.test.replicas.ForwardingMachine;
 import io.github.reactiveraft.test.sim.SimCluster;
+import io.github.reactiveraft.test.sim.SimMachines;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,7 +20,6 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -70,10 +70,8 @@ final class DeployRun {
         this.clients = new PaymentClients(plan, cluster);
     }
 
-    /** Hands over everything that happens, one event a line. */
-    DeployRun listen(Consumer<String> events) {
-        cluster.simulation().listen(events);
-        return this;
+    SimMachines cluster() {
+        return cluster;
     }
 
     ChaosReport run() {

@@ -26,6 +26,7 @@ import io.github.reactiveraft.test.chaos.verdict.Findings;
 import io.github.reactiveraft.test.chaos.verdict.Verdicts;
 import io.github.reactiveraft.test.sim.SimHost;
 import io.github.reactiveraft.test.sim.SimHosts;
+import io.github.reactiveraft.test.sim.SimMachines;
 import io.github.reactiveraft.test.sim.SimProcess;
 import io.github.reactiveraft.test.sim.Simulation;
 import io.github.reactiveraft.test.sim.check.SafetyChecks;
@@ -39,7 +40,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -49,7 +49,7 @@ import reactor.core.publisher.Mono;
 
 /** One seed for a cluster of hosts: faults and operators for a while, and then everything has to converge. */
 final class HostChaosRun {
-    private static final Duration FAULTS = Duration.ofSeconds(40);
+    static final Duration FAULTS = Duration.ofSeconds(40);
     private static final Duration RECOVERY = Duration.ofMinutes(2);
     private static final Duration FAIL_OVER = Duration.ofSeconds(10);
     private static final Duration POLL = Duration.ofSeconds(1);
@@ -74,10 +74,8 @@ final class HostChaosRun {
         operator = new HostOperator(machines, seed % 5 == 0 ? 50 : machines.random.nextInt(3, 16));
     }
 
-    /** Hands over everything that happens, one event a line. */
-    HostChaosRun listen(Consumer<String> events) {
-        simulation.listen(events);
-        return this;
+    SimMachines cluster() {
+        return cluster;
     }
 
     ChaosReport run() {

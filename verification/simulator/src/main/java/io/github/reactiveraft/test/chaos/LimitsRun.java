@@ -8,10 +8,10 @@ import io.github.reactiveraft.test.chaos.Orders.Release;
 import io.github.reactiveraft.test.chaos.verdict.Finding;
 import io.github.reactiveraft.test.chaos.verdict.KnownLimit;
 import io.github.reactiveraft.test.sim.SimCluster;
+import io.github.reactiveraft.test.sim.SimMachines;
 import java.time.Duration;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import org.reactivestreams.Publisher;
 import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
@@ -52,10 +52,8 @@ final class LimitsRun {
         this.clients = new OrderClients(cluster);
     }
 
-    /** Hands over everything that happens, one event a line. */
-    LimitsRun listen(Consumer<String> events) {
-        cluster.simulation().listen(events);
-        return this;
+    SimMachines cluster() {
+        return cluster;
     }
 
     ChaosReport run() {

@@ -3,6 +3,7 @@ package io.github.reactiveraft.test.cli;
 import io.github.reactiveraft.test.chaos.ChaosReport;
 import io.github.reactiveraft.test.chaos.ChaosSweep;
 import io.github.reactiveraft.test.chaos.CrashPoints;
+import io.github.reactiveraft.test.chaos.SeedKind;
 import io.github.reactiveraft.test.lab.LabOutcome;
 import io.github.reactiveraft.test.lab.LabSweep;
 import io.github.reactiveraft.test.lab.LabTally;
@@ -13,10 +14,7 @@ import java.util.function.Consumer;
 interface Engine {
 
     /** Runs so many seeds. */
-    void seeds(long from, int count, ChaosSweep sweep);
-
-    /** Runs so many of the seeds in which an operator makes mistakes. */
-    void mistakes(long from, int count, ChaosSweep sweep);
+    void seeds(SeedKind kind, long from, int count, ChaosSweep sweep);
 
     /** Runs these crash points. */
     void points(List<CrashPoints.Point> points, ChaosSweep sweep);
@@ -28,5 +26,5 @@ interface Engine {
     List<LabTally> lab(LabSweep sweep, int threadCount, Consumer<LabOutcome> progress);
 
     /** Runs one seed and hands over everything that happens. */
-    ChaosReport replay(long seed, Consumer<String> events);
+    ChaosReport replay(SeedKind kind, long seed, Consumer<String> events);
 }

@@ -1,7 +1,8 @@
 package io.github.reactiveraft.test.cli;
 
 import io.github.reactiveraft.test.chaos.ChaosPlan;
-import io.github.reactiveraft.test.chaos.SweepSeeds;
+import io.github.reactiveraft.test.chaos.SeedKind;
+import io.github.reactiveraft.test.chaos.dense.DensePlan;
 import io.github.reactiveraft.test.chaos.mistakes.MistakePlan;
 import io.github.reactiveraft.test.sim.Disturbance;
 import java.util.List;
@@ -11,8 +12,31 @@ final class PlanText {
 
     private PlanText() {}
 
-    static List<String> of(long seed) {
-        return SweepSeeds.hasMistakes(seed) ? of(MistakePlan.of(seed)) : of(ChaosPlan.of(seed));
+    static List<String> of(SeedKind kind, long seed) {
+        if (kind.isDense()) {
+            return of(kind, DensePlan.of(seed));
+        }
+        return switch (kind) {
+            case MISTAKES -> of(MistakePlan.of(seed));
+            case HOSTS ->
+                List.of("Seed " + seed + ": groups on hosts, with an operator, and these faults: "
+                        + ChaosPlan.of(seed).faults() + ".");
+            default -> of(kind, ChaosPlan.of(seed));
+        };
+    }
+
+    private static List<String> of(SeedKind kind, DensePlan plan) {
+        return List.of(
+                NumberFormats.format(
+                        "Seed %d, %s: %d members get %d operations a second, with handovers and restarts.",
+                        plan.seed(), kind, plan.memberCount(), plan.perSecond()),
+                "Network: " + plan.carriage() + ", with a round trip of " + plan.roundTrip() + ".",
+                "Members: " + plan.limits() + ", " + plan.timing() + ", " + plan.snapshots() + ", " + plan.sessions()
+                        + ".",
+                "Code: " + plan.codeTimes() + ".",
+                plan.isExtreme()
+                        ? "The internal limits are extreme, so progress is not judged."
+                        : "The internal limits are distorted.");
     }
 
     private static List<String> of(MistakePlan plan) {
@@ -32,13 +56,13 @@ final class PlanText {
                         + (plan.hasFaults() ? ", with crashes and partitions." : "."));
     }
 
-    private static List<String> of(ChaosPlan plan) {
+    private static List<String> of(SeedKind kind, ChaosPlan plan) {
         Disturbance chance = plan.network().disturbance();
         return List.of(
                 NumberFormats.format(
                         "Seed %d: %d members for %d s, then everything is healed and they have to come back.",
                         plan.seed(), plan.nodeCount(), plan.duration().toSeconds()),
-                SweepSeeds.hasDeploys(plan.seed()) || SweepSeeds.hasLimits(plan.seed())
+                kind != SeedKind.FAULTS
                         ? "Clients: " + plan.clientCount()
                                 + " of a service, whose releases are deployed and rolled back. Its entries may be smaller than below."
                         : NumberFormats.format(

@@ -3,7 +3,7 @@ package io.github.reactiveraft.test.cli;
 import io.github.reactiveraft.test.chaos.ChaosReport;
 import io.github.reactiveraft.test.chaos.ChaosSweep;
 import io.github.reactiveraft.test.chaos.CrashPoints;
-import io.github.reactiveraft.test.chaos.SweepSeeds;
+import io.github.reactiveraft.test.chaos.SeedKind;
 import io.github.reactiveraft.test.lab.LabOutcome;
 import io.github.reactiveraft.test.lab.LabSweep;
 import io.github.reactiveraft.test.lab.LabTally;
@@ -16,13 +16,8 @@ final class RealEngine implements Engine {
     private static final String REPLAY = SimulatorApp.PROGRAM + " replay ";
 
     @Override
-    public void seeds(long from, int count, ChaosSweep sweep) {
-        sweep.seeds(from, count, REPLAY);
-    }
-
-    @Override
-    public void mistakes(long from, int count, ChaosSweep sweep) {
-        sweep.mistakes(from, count, REPLAY);
+    public void seeds(SeedKind kind, long from, int count, ChaosSweep sweep) {
+        sweep.seeds(kind, from, count, REPLAY);
     }
 
     @Override
@@ -41,7 +36,7 @@ final class RealEngine implements Engine {
     }
 
     @Override
-    public ChaosReport replay(long seed, Consumer<String> events) {
-        return SweepSeeds.replay(seed, REPLAY + seed, events);
+    public ChaosReport replay(SeedKind kind, long seed, Consumer<String> events) {
+        return kind.replay(seed, REPLAY + seed + " --kind " + kind.of(seed), events);
     }
 }

@@ -4,6 +4,7 @@ import io.github.reactiveraft.test.chaos.ChaosReport;
 import io.github.reactiveraft.test.chaos.verdict.Verdicts;
 import java.io.PrintWriter;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 @Command(
@@ -17,6 +18,9 @@ final class ReplayCommand extends SimulationCommand {
     @Parameters(paramLabel = "SEED", description = "The seed, as a finding names it.")
     private long seed;
 
+    @Mixin
+    private KindOption kind = new KindOption();
+
     ReplayCommand(Engine engine) {
         this.engine = engine;
     }
@@ -24,10 +28,10 @@ final class ReplayCommand extends SimulationCommand {
     @Override
     Conclusion run() {
         PrintWriter people = people();
-        PlanText.of(seed).forEach(people::println);
+        PlanText.of(kind.kind().of(seed), seed).forEach(people::println);
         people.println();
         long[] eventCount = new long[1];
-        ChaosReport report = engine.replay(seed, event -> {
+        ChaosReport report = engine.replay(kind.kind(), seed, event -> {
             eventCount[0]++;
             people.println(event);
         });

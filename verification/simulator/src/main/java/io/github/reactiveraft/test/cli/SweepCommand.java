@@ -1,6 +1,7 @@
 package io.github.reactiveraft.test.cli;
 
 import io.github.reactiveraft.test.chaos.CrashPoints;
+import io.github.reactiveraft.test.chaos.SeedKind;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -47,9 +48,10 @@ final class SweepCommand extends SimulationCommand {
             description = "Run all crash points as well, or not (default: ${DEFAULT-VALUE}).")
     private boolean isWithCrashPoints;
 
-    @Option(
-            names = "--only-mistakes",
-            description = "Run only the seeds in which an operator makes mistakes, and no crash points.")
+    @Mixin
+    private KindOption kind = new KindOption();
+
+    @Option(names = "--only-mistakes", description = "The same as --kind mistakes --no-crash-points.")
     private boolean isOnlyMistakes;
 
     @Option(names = "--stop", description = "Begin no run any more after the first finding.")
@@ -68,7 +70,7 @@ final class SweepCommand extends SimulationCommand {
         Stopwatch stopwatch = new Stopwatch(nanos);
         Sweeper sweeper =
                 new Sweeper(engine, options, nanos, this, hasFinding -> isWanted(hasFinding, stopwatch.elapsed()));
-        SweepOutcome seeds = isOnlyMistakes ? sweeper.mistakes(from, seedCount) : sweeper.seeds(from, seedCount);
+        SweepOutcome seeds = sweeper.seeds(isOnlyMistakes ? SeedKind.MISTAKES : kind.kind(), from, seedCount);
         SweepOutcome points =
                 isWithCrashPoints && !isOnlyMistakes ? sweeper.points(CrashPoints.scripts()) : SweepOutcome.empty();
         SweepConclusion conclusion = SweepConclusion.of(seeds, points, stopwatch);

@@ -3,6 +3,7 @@ package io.github.reactiveraft.test.cli;
 import io.github.reactiveraft.test.chaos.ChaosReport;
 import io.github.reactiveraft.test.chaos.ChaosSweep;
 import io.github.reactiveraft.test.chaos.CrashPoints;
+import io.github.reactiveraft.test.chaos.SeedKind;
 import io.github.reactiveraft.test.chaos.SweepSummary;
 import io.github.reactiveraft.test.chaos.verdict.Finding;
 import java.io.PrintWriter;
@@ -39,13 +40,8 @@ final class Sweeper {
     }
 
     /** Runs so many seeds. */
-    SweepOutcome seeds(long from, int count) {
-        return run("seeds", count, 0, sweep -> engine.seeds(from, count, sweep));
-    }
-
-    /** Runs so many of the seeds in which an operator makes mistakes. */
-    SweepOutcome mistakes(long from, int count) {
-        return run("seeds", count, 0, sweep -> engine.mistakes(from, count, sweep));
+    SweepOutcome seeds(SeedKind kind, long from, int count) {
+        return run("seeds", count, 0, sweep -> engine.seeds(kind, from, count, sweep));
     }
 
     /** Runs every crash point of these scripts. A script that fails without any crash is a violation, too. */

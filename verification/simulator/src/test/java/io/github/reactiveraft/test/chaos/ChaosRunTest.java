@@ -131,7 +131,8 @@ class ChaosRunTest {
     void replayIsTheSameRunInWords() {
         List<String> events = new ArrayList<>();
 
-        ChaosReport replayed = ChaosRun.replay(PLAN, "", events::add);
+        ChaosReport replayed =
+                ChaosRun.prepared(PLAN, "", cluster -> cluster.simulation().listen(events::add));
 
         assertThat(replayed.traceHash()).isEqualTo(ChaosRun.of(PLAN, "").traceHash());
         assertThat(events)

@@ -5,8 +5,10 @@ import ch.qos.logback.classic.Logger;
 import io.github.reactiveraft.test.sim.ManyRuns;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.LongStream;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -42,11 +44,16 @@ final class ChaosSearch {
     /**
      * Tries the seeds up to the first argument, and one of so many crash points as the second says: ends with 0 if no
      * run violates anything, else with 1 after saying after how many runs, in which one, and what. If the third
-     * argument names a script, all its crash points come first.
+     * argument names a script, all its crash points come first. A single argument names a kind of seeds, of which the
+     * first hundred are tried.
      */
     public static void main(String[] arguments) {
         // Nodes that are killed by the thousand have a lot to say.
         ((Logger) LoggerFactory.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME)).setLevel(Level.OFF);
+        if (arguments.length == 1) {
+            new ChaosSearch(List.of(), seedsOf(arguments[0]), List.of()).run();
+            System.exit(0);
+        }
         int seedCount = Integer.parseInt(arguments[0]);
         int pointEvery = Integer.parseInt(arguments[1]);
         try {
@@ -59,12 +66,21 @@ final class ChaosSearch {
         System.exit(0);
     }
 
+    private static List<Candidate> seedsOf(String name) {
+        SeedKind kind = SeedKind.valueOf(name.toUpperCase(Locale.ROOT).replace('-', '_'));
+        return LongStream.rangeClosed(1, 100)
+                .mapToObj(seed ->
+                        new Candidate("seed " + seed, () -> kind.run(seed, "replay " + seed + " --kind " + kind)))
+                .toList();
+    }
+
     private static List<Candidate> seeds(int upTo) {
         List<Candidate> seeds = new ArrayList<>();
         for (long seed = 1; seed <= upTo; seed++) {
             if (seed % LONG_SEED_EVERY != 0) {
                 long chosen = seed;
-                seeds.add(new Candidate("seed " + seed, () -> SweepSeeds.run(chosen, "run seed " + chosen)));
+                seeds.add(new Candidate(
+                        "seed " + seed, () -> SeedKind.sparse(chosen).run(chosen, "run seed " + chosen)));
             }
         }
         return seeds;

@@ -44,7 +44,7 @@ class HostChaosTest {
     void groupsStaySafeAndConverge(long seed) {
         HostChaosRun run = runOf(seed);
         if (Boolean.getBoolean("hosts.trace")) {
-            run.listen(System.out::println);
+            run.cluster().simulation().listen(System.out::println);
         }
 
         requireSound(run.run());

@@ -15,7 +15,7 @@ class LimitsRunTest {
     @ParameterizedTest(name = "seed {0}")
     @ValueSource(longs = {15, 31, 63, 79, 111})
     void serviceGetsOutAgainByItself(long seed) {
-        ChaosReport report = SweepSeeds.run(seed, "LimitsRunTest, seed " + seed);
+        ChaosReport report = SeedKind.LIMITS.run(seed, "LimitsRunTest, seed " + seed);
 
         assertThat(report.violation()).isEmpty();
         assertThat(report.operationCount()).isGreaterThan(50);

@@ -3,7 +3,7 @@ package io.github.reactiveraft.test.cli;
 import io.github.reactiveraft.test.chaos.ChaosReport;
 import io.github.reactiveraft.test.chaos.ChaosSweep;
 import io.github.reactiveraft.test.chaos.CrashPoints;
-import io.github.reactiveraft.test.chaos.SweepSeeds;
+import io.github.reactiveraft.test.chaos.SeedKind;
 import io.github.reactiveraft.test.chaos.verdict.Finding;
 import io.github.reactiveraft.test.chaos.verdict.KnownLimit;
 import io.github.reactiveraft.test.chaos.verdict.Verdicts;
@@ -35,6 +35,7 @@ final class FakeEngine implements Engine {
     private final SortedSet<Long> lost = new TreeSet<>();
     private final SortedSet<Fault> enabled = new TreeSet<>();
     private final SortedSet<KnownLimit> expected = new TreeSet<>();
+
     private long takenOverCount = 1;
     private boolean isScriptBroken;
     private long now;
@@ -89,19 +90,12 @@ final class FakeEngine implements Engine {
     }
 
     @Override
-    public void seeds(long from, int count, ChaosSweep sweep) {
+    public void seeds(SeedKind kind, long from, int count, ChaosSweep sweep) {
         for (long seed = from; seed < from + count && sweep.mayGoOn().getAsBoolean(); seed++) {
             now += Duration.ofSeconds(1).toNanos();
             if (!lost.contains(seed)) {
                 sweep.listener().accept(report(seed, SimulatorApp.PROGRAM + " replay " + seed));
             }
-        }
-    }
-
-    @Override
-    public void mistakes(long from, int count, ChaosSweep sweep) {
-        for (int number = 0; number < count; number++) {
-            seeds(SweepSeeds.withMistakes(from, number), 1, sweep);
         }
     }
 
@@ -134,7 +128,7 @@ final class FakeEngine implements Engine {
     }
 
     @Override
-    public ChaosReport replay(long seed, Consumer<String> events) {
+    public ChaosReport replay(SeedKind kind, long seed, Consumer<String> events) {
         events.accept("the only event");
         return report(seed, SimulatorApp.PROGRAM + " replay " + seed);
     }

@@ -97,8 +97,8 @@ class SimulatorAppTest {
 
     @Test
     void seedWithMistakesRunsAloneAndIsReplayed() {
-        CommandLineRun sweep = execute("sweep", "--from", "2", "--seeds", "1", "--only-mistakes");
-        CommandLineRun replay = execute("replay", "5");
+        CommandLineRun sweep = execute("sweep", "--from", "5", "--seeds", "1", "--only-mistakes");
+        CommandLineRun replay = execute("replay", "5", "--kind", "mistakes");
 
         assertThat(sweep.exitCode()).as(sweep.text()).isZero();
         assertThat(sweep.json().get("seedsWithMistakes").asInt()).isEqualTo(1);

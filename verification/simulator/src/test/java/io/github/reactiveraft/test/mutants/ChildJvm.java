@@ -16,11 +16,15 @@ import java.util.stream.Collectors;
 /** Lets a finder loose on a mutant, in a virtual machine of its own. */
 final class ChildJvm {
 
-    static final Path RECIPES = Path.of("target", "mutants", "recipes");
-
-    /** The modules whose tests a child can run, besides those of the recipes and the simulator. */
-    static final List<String> TESTED_MODULES =
-            List.of("raft-api", "raft-core", "raft-tables", "raft-test", "raft-transport-rsocket", "raft-config");
+    /** The modules whose tests a child can run, besides those of the simulator. */
+    static final List<String> TESTED_MODULES = List.of(
+            "raft-api",
+            "raft-core",
+            "raft-tables",
+            "raft-test",
+            "raft-transport-rsocket",
+            "raft-config",
+            "raft-recipes");
 
     /** It is over before a better compiler would have paid. */
     private static final List<String> SHORT_LIVED = List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC");
@@ -71,7 +75,7 @@ final class ChildJvm {
                 File.pathSeparator,
                 overlay.classes().toString(),
                 System.getProperty("java.class.path"),
-                RECIPES.toString(),
+
                 // For the tests of raft-test. As a dependency, it would fall under the rules for the libraries.
                 "../processes/target/classes",
                 TESTED_MODULES.stream().map(ChildJvm::testsOf).collect(Collectors.joining(File.pathSeparator))));

@@ -117,9 +117,15 @@ record Mutant(String name, SortedMap<String, String> labels, List<SourceChange> 
         return classes.isEmpty() ? List.of() : List.of(classes.split("[,\\s]+", -1));
     }
 
-    /** Whether the simulator must find it: the patch says so, or names neither a lab nor a test. */
+    /** The kind of seeds that must find it among the first hundred; empty if it names none. */
+    String seedKind() {
+        return labels.getOrDefault("Seeds", "").strip();
+    }
+
+    /** Whether the simulator must find it: the patch says so, or names neither a lab nor a test nor a kind of seeds. */
     boolean isForSimulator() {
-        return claims(SIMULATOR) || (!isForLab() && killedBy().isEmpty());
+        return claims(SIMULATOR)
+                || (!isForLab() && killedBy().isEmpty() && seedKind().isEmpty());
     }
 
     /** The simulator's script that the patch names; empty if it names none. */

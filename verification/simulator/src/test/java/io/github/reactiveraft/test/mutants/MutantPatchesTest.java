@@ -44,7 +44,7 @@ class MutantPatchesTest {
     void sweepCanRunEveryTestThatAMutantNames() {
         List<Path> sources = Stream.concat(
                         ChildJvm.TESTED_MODULES.stream().map(module -> Path.of("../..", module)),
-                        Stream.of(Overlay.RECIPES, Path.of(".")))
+                        Stream.of(Path.of(".")))
                 .map(module -> module.resolve("src/test/java"))
                 .toList();
 

@@ -2,13 +2,12 @@ package io.github.reactiveraft.test.mutants;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,13 +37,9 @@ class MutantSweepTest {
         return List.of(
                 new ChaosFinder(
                         Integer.getInteger("mutants.seeds", 400), Integer.getInteger("mutants.points", 5), TIMEOUT),
+                new SeedFinder(TIMEOUT),
                 new LabFinder(Long.getLong("mutants.lab", 5), TIMEOUT),
                 new TestFinder(TIMEOUT));
-    }
-
-    @BeforeAll
-    static void compileRecipes() throws IOException {
-        Overlay.compileRecipes(ChildJvm.RECIPES);
     }
 
     /** Otherwise whatever they say of a mutant would mean nothing. */
@@ -54,14 +49,18 @@ class MutantSweepTest {
         Overlay unchanged = Overlay.ofOriginals(mutants, COMPILER, WORK_DIRECTORY);
 
         for (Finder finder : finders()) {
-            assertThat(commandForAll(finder, mutants).flatMap(command -> ChildJvm.run(finder, command, unchanged)))
+            assertThat(commandsForAll(finder, mutants)
+                            .flatMap(command -> ChildJvm.run(finder, command, unchanged).stream()))
                     .as(finder.name())
                     .isEmpty();
         }
     }
 
-    /** A simulation is the same for each mutant, and the tests of all mutants can share a virtual machine. */
-    private static Optional<List<String>> commandForAll(Finder finder, List<Mutant> mutants) {
+    /**
+     * A simulation is the same for each mutant, except for its kind of seeds, and the tests of all mutants can share a
+     * virtual machine.
+     */
+    private static Stream<List<String>> commandsForAll(Finder finder, List<Mutant> mutants) {
         List<String> classes = mutants.stream()
                 .flatMap(mutant -> mutant.killedBy().stream())
                 .distinct()
@@ -69,7 +68,8 @@ class MutantSweepTest {
         return mutants.stream()
                 .map(finder::command)
                 .filter(command -> !command.isEmpty())
-                .findFirst()
+                .distinct()
+                .limit(finder instanceof SeedFinder ? Long.MAX_VALUE : 1)
                 .map(command -> finder instanceof TestFinder ? TestFinder.command(classes) : command);
     }
 

@@ -21,28 +21,6 @@ import org.jspecify.annotations.Nullable;
  */
 record Overlay(String name, Path classes) {
 
-    /** This module is built after the simulator, so only its sources are there. */
-    static final Path RECIPES = Path.of("../..", "raft-recipes");
-
-    /** Compiles the recipes and their tests, without the adapters and the examples that the manual has of those. */
-    static void compileRecipes(Path classes) throws IOException {
-        SortedMap<String, String> sources = new TreeMap<>();
-        String recipes = "/java/io/github/reactiveraft/recipes";
-        for (String folder : List.of("src/test" + recipes, "src/main" + recipes + "/internal", "src/main" + recipes)) {
-            int depth = folder.endsWith("/internal") ? Integer.MAX_VALUE : 1;
-            try (Stream<Path> files = Files.walk(RECIPES.resolve(folder), depth)) {
-                for (Path file : files.filter(Files::isRegularFile)
-                        .filter(file -> !file.endsWith("AdapterExamples.java"))
-                        .toList()) {
-                    sources.put("src/main/java/" + RECIPES.relativize(file), Files.readString(file));
-                }
-            }
-        }
-        try (PlainCompiler compiler = new PlainCompiler()) {
-            compiler.compile(sources, classes);
-        }
-    }
-
     /** Compiles a mutant into a directory of its own. */
     static Overlay of(Mutant mutant, PlainCompiler compiler, Path directory) {
         Overlay overlay = empty(mutant.name(), directory);

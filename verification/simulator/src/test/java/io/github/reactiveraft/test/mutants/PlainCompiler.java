@@ -1,6 +1,5 @@
 package io.github.reactiveraft.test.mutants;
 
-import java.io.File;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
@@ -36,8 +35,7 @@ final class PlainCompiler implements AutoCloseable {
                 "-implicit:none",
                 "-g:none",
                 "-cp",
-                // On a source path, the compiler would find a module-info, and look for modules.
-                System.getProperty("java.class.path") + File.pathSeparator + Overlay.RECIPES.resolve(ROOT),
+                System.getProperty("java.class.path"),
                 "-d",
                 directory.toString());
         List<Source> units = sources.entrySet().stream()

@@ -22,7 +22,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import reactor.core.Disposable;
@@ -87,10 +86,9 @@ public final class MistakeRun<C, Q, R> {
                 new Site<>(plan, Simulation.ofSeed(plan.seed(), reproduction), workloads), reproduction);
     }
 
-    /** Runs like {@link #run}, and hands over everything that happens, one event a line. */
-    public MistakeReport replay(Consumer<String> events) {
-        site.simulation().listen(events);
-        return run();
+    /** Its time and its trace. */
+    public Simulation simulation() {
+        return site.simulation();
     }
 
     /** Runs the plan, once, on the thread that has prepared it. A workload judges each answer when it arrives. */

@@ -36,6 +36,8 @@ public final class Findings {
             check(run);
         } catch (RuntimeException | AssertionError failure) {
             simulation.fail(failure);
+        } finally {
+            simulation.endPoolTasks();
         }
         SortedMap<Finding.Kind, String> violations = new TreeMap<>();
         firsts.forEach((kind, first) ->

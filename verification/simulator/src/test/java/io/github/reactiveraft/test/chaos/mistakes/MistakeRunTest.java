@@ -2,7 +2,6 @@ package io.github.reactiveraft.test.chaos.mistakes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.reactiveraft.test.chaos.SweepSeeds;
 import io.github.reactiveraft.test.disk.Quiet;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -22,7 +21,7 @@ class MistakeRunTest {
     private static final int SEED_COUNT = 10;
 
     static LongStream seeds() {
-        return IntStream.range(0, SEED_COUNT).mapToLong(number -> SweepSeeds.withMistakes(FIRST_SEED, number));
+        return IntStream.range(0, SEED_COUNT).mapToLong(number -> FIRST_SEED + 4L * number);
     }
 
     private static MistakeRun<?, ?, ?> runOf(long seed) {
@@ -74,6 +73,8 @@ class MistakeRunTest {
     void seedDecidesTheRun() {
         long trace = runOf(1).run().traceHash();
 
-        assertThat(runOf(1).replay(event -> {}).traceHash()).isEqualTo(trace);
+        var heard = runOf(1);
+        heard.simulation().listen(event -> {});
+        assertThat(heard.run().traceHash()).isEqualTo(trace);
     }
 }
