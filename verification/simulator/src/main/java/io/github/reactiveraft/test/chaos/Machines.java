@@ -47,7 +47,7 @@ final class Machines {
     /** Those that are not where they were at first. */
     private final SortedSet<Integer> moved = new TreeSet<>();
     /** Those that had evidence of their own slowness when the faults ended. */
-    private final SortedSet<Integer> slowUntilHealed = new TreeSet<>();
+    private final Set<Integer> slowUntilHealed = new TreeSet<>();
 
     Machines(ChaosPlan plan, SimCluster<?, ?, ?> cluster) {
         this.cluster = cluster;
@@ -250,7 +250,7 @@ final class Machines {
 
     /** The victims, or none while the others need a member that has missed the bootstrap and is not admitted yet. */
     private Set<Integer> dispensable() {
-        return lateMembers.needAnyOf(victims::contains) ? Set.of() : victims;
+        return lateMembers.needAnyOf(this::mayBeSpoiled) ? Set.of() : victims;
     }
 
     /** Those that a majority has to manage with. */

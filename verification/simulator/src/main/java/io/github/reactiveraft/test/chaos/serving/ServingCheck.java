@@ -13,7 +13,7 @@ import io.github.reactiveraft.test.chaos.verdict.KnownLimit;
 import io.github.reactiveraft.test.sim.SimNetwork;
 import io.github.reactiveraft.test.sim.Simulation;
 import java.time.Duration;
-import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -50,7 +50,7 @@ public final class ServingCheck<C, Q, R> {
     private final SimNetwork network;
     private final ServingGroup<C, Q, R> group;
     private final Predicate<NodeId> isSound;
-    private final Map<RaftClient<C, Q, R>, RaftException> lastFailures = new IdentityHashMap<>();
+    private final Map<RaftClient<C, Q, R>, RaftException> lastFailures = new LinkedHashMap<>();
     private Mono<?> lossOfMajority = Mono.never();
 
     /** @param isSound whether the process and the disk of a node are known to have no fault */
