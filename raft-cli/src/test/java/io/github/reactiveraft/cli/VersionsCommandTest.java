@@ -116,6 +116,11 @@ class VersionsCommandTest extends HostFixture {
     }
 
     @Test
+    void releaseThatScriptsCouldAskAboutStaysInTheAnswer() {
+        assertThat(onSingleNode(1, "versions --json").done()).contains("\"0.5\":true", "\"0.4\":true");
+    }
+
+    @Test
     void commandVersionOfAnyGroupLimitsTheRollback() {
         deploy(() -> echoAt(3));
         raft("groups create b --kind echo --replicas 1").done();
@@ -137,6 +142,7 @@ class VersionsCommandTest extends HostFixture {
 
         assertThat(awaitVersions("level in use: 3"))
                 .contains("A rollback to 0.6 is possible", "A rollback to 0.5 is still possible")
+                .contains("A rollback to 0.4 is no longer possible")
                 .contains("The application has made no switch");
 
         maxFeatureLevel = 4;

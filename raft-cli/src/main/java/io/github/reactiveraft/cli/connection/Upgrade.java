@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param featureLevel the highest whose features any group uses; -1 if no member tells it
  * @param heldBackBy one sentence for each reason why a switch has to wait
  * @param canRollBack to the last release that lacks the latest level, unless the application has switched for good
- * @param canRollBackLibrary by release, for the two before this one
+ * @param canRollBackLibrary by earlier release, the latest first
  */
 public record Upgrade(
         SortedMap<String, List<String>> releases,
@@ -40,8 +40,10 @@ public record Upgrade(
 
     private static final String SILENT = "unknown";
     private static final Set<String> WITHOUT_APPLICATION_SWITCHES = Set.of(MemberReport.WITHOUT_REPORTS, "0.5");
-    private static final int EARLIER_RELEASE_COUNT = 2;
     private static final int MAX_NAMED_GROUPS = 5;
+
+    /** The oldest key of {@code canRollBackLibrary}. Scripts may read each key that it has ever had, so this stays. */
+    private static final String OLDEST_ROLLBACK = "0.4";
 
     /** The latest switch of a group's application, with its command version or the revision of its schema. */
     public record Switch(String group, ApplicationSwitch type, long version) {
@@ -73,7 +75,7 @@ public record Upgrade(
         int level =
                 report.groups().stream().mapToInt(ClusterReport.Group::level).reduce(-1, Math::max);
         Map<String, @Nullable Boolean> library = new LinkedHashMap<>();
-        for (int index = RELEASES.size() - 2; index >= RELEASES.size() - 1 - EARLIER_RELEASE_COUNT; index--) {
+        for (int index = RELEASES.size() - 2; index >= RELEASES.indexOf(OLDEST_ROLLBACK); index--) {
             int highest = LibraryFeature.levelOf(RELEASES.get(index));
             library.put(RELEASES.get(index), verdict(level > highest, isKnown || highest == LATEST_LEVEL));
         }
