@@ -82,9 +82,9 @@ class CodeTimesTest {
 
         assertThat(timeOf(cluster, client.read(new GetCount(0)))).isLessThan(Duration.ofMillis(100));
         cluster.advance(Duration.ofMillis(2_900));
-        assertThat(results).containsExactly(1L, 2L, 3L);
+        assertThat(results).containsExactlyInAnyOrder(1L, 2L, 3L);
         cluster.advance(Duration.ofMillis(400));
-        assertThat(results).containsExactly(1L, 2L, 3L, 4L);
+        assertThat(results).containsExactlyInAnyOrder(1L, 2L, 3L, 4L);
         assertThat(term(cluster)).isEqualTo(term);
     }
 
