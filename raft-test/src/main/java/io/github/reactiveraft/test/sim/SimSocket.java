@@ -4,7 +4,6 @@ import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.spi.LocalNode;
 import io.github.reactiveraft.api.spi.RequestHandler;
 import java.io.ByteArrayOutputStream;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -13,9 +12,9 @@ import reactor.core.scheduler.Scheduler;
 
 /**
  * One end of a simulated TCP connection from a client to a node, over which a transport's own client and server can
- * run. Bytes arrive in order, take bandwidth, and wait in front of a cut. A lost segment is repeated later, or resets
- * the connection. A firewall rule breaks it, which an end learns only when it sends again. Nothing here times out. Only
- * the simulation's thread may use it.
+ * run. Bytes arrive in order, take bandwidth, and wait while either direction is cut. A lost segment is repeated later,
+ * or resets the connection. A firewall rule breaks it, which an end learns only when it sends again. Nothing here times
+ * out. Only the simulation's thread may use it.
  */
 public final class SimSocket {
 
@@ -27,18 +26,17 @@ public final class SimSocket {
     /** On a narrow link, the receiver sees a large write arrive piece by piece. */
     private static final int NARROW_SEGMENT_BYTES = 1_460;
 
-    private static final long RETRANSMISSION = Duration.ofMillis(200).toNanos();
     private static final int LOSSES_PER_RESET = 4;
 
     private final SimNetwork network;
     private final NodeId client;
     private final NodeId node;
     private final SimLink link;
+    private final SocketStream outgoing;
     private final ByteArrayOutputStream received = new ByteArrayOutputStream();
     private Runnable listener = () -> {};
     private @Nullable SimSocket peer;
     private int unreadBytes;
-    private long lastArrival;
     private long lastWrite;
     private boolean isConnected;
     private boolean isBroken;
@@ -64,11 +62,14 @@ public final class SimSocket {
         void onKill(Runnable listener);
     }
 
-    private SimSocket(SimNetwork network, NodeId client, NodeId node, SimLink link) {
+    private SimSocket(SimNetwork network, NodeId client, NodeId node, boolean isOfClient) {
         this.network = network;
         this.client = client;
         this.node = node;
-        this.link = link;
+        SimLink there = network.link(client, node);
+        SimLink back = network.link(node, client);
+        this.link = isOfClient ? there : back;
+        this.outgoing = new SocketStream(network.simulation(), link, isOfClient ? back : there);
         this.lastWrite = network.simulation().nanos();
     }
 
@@ -82,7 +83,7 @@ public final class SimSocket {
      */
     public static SimSocket connect(
             SimNetwork network, NodeId client, NodeId node, String address, BiConsumer<SimSocket, Server> acceptor) {
-        SimSocket socket = new SimSocket(network, client, node, network.link(client, node));
+        SimSocket socket = new SimSocket(network, client, node, true);
         socket.send(0, 0, () -> socket.onRequestToConnect(address, acceptor));
         return socket;
     }
@@ -161,7 +162,7 @@ public final class SimSocket {
         if (isClosed || action == Firewall.Action.DROP) {
             return;
         }
-        SimSocket accepted = new SimSocket(network, client, node, network.link(node, client));
+        SimSocket accepted = new SimSocket(network, client, node, false);
         SimTransport server = address.equals(network.address(node)) ? network.server(node) : null;
         if (server == null || action != null) {
             accepted.send(0, 0, () -> end("is refused"));
@@ -189,7 +190,7 @@ public final class SimSocket {
         if (chance.isReset(sinceLast) || (isLost && chance.random().nextInt(LOSSES_PER_RESET) == 0)) {
             link.after(chance.random().nextLong(chance.resetDelay() + 1), this::reset);
         }
-        return isLost ? RETRANSMISSION : 0;
+        return isLost ? SocketStream.RETRANSMISSION : 0;
     }
 
     private void toPeer(int byteCount, long delay, Consumer<SimSocket> arrival) {
@@ -214,7 +215,7 @@ public final class SimSocket {
     }
 
     private void send(int byteCount, long delay, Runnable arrival) {
-        link.carry(new Segment(arrival), byteCount, delay + network.chance().requestDelay(link));
+        outgoing.send(byteCount, delay + network.chance().requestDelay(link), arrival);
     }
 
     private void onRead(int byteCount) {
@@ -246,29 +247,5 @@ public final class SimSocket {
         return link.equals(network.link(client, node))
                 ? client + "'s socket to " + node
                 : node + "'s socket to " + client;
-    }
-
-    private final class Segment implements Message {
-        private final Runnable action;
-
-        Segment(Runnable action) {
-            this.action = action;
-        }
-
-        @Override
-        public long arrival(long earliest) {
-            lastArrival = Math.max(lastArrival, earliest);
-            return lastArrival;
-        }
-
-        @Override
-        public boolean waitsForLink() {
-            return true;
-        }
-
-        @Override
-        public void arrive() {
-            action.run();
-        }
     }
 }

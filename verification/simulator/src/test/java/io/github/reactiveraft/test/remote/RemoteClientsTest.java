@@ -157,6 +157,13 @@ class RemoteClientsTest {
     }
 
     @Test
+    void connectionThatIsCutOnlyTowardsTheNodeFallsSilentToo() {
+        network.link(NAME, cluster.id(leader()), false);
+
+        assertThat(timeOf("second")).isBetween(SECOND.multipliedBy(2), SECOND.multipliedBy(6));
+    }
+
+    @Test
     void largeCommandAndResultTakeTheirTimeOnNarrowLinksWithoutBeingRepeated() {
         network.linksOf(NAME).forEach(link -> link.narrow(20_000));
 

@@ -1,0 +1,89 @@
+package io.github.reactiveraft.test.sim;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Queue;
+
+/**
+ * What one {@link SimSocket} sends. Its segments arrive in order, and wait in front of a cut. They also stop soon after
+ * the way back is cut, because TCP then gets no acknowledgement, and sends nothing but repetitions.
+ */
+final class SocketStream {
+
+    /** After this time without an acknowledgement, TCP repeats a segment. */
+    static final long RETRANSMISSION = Duration.ofMillis(200).toNanos();
+
+    private static final long NEVER = Long.MAX_VALUE;
+
+    private final Simulation simulation;
+    private final SimLink link;
+    private final SimLink back;
+
+    /** The socket's window limits this. */
+    private final Queue<Runnable> stalled = new ArrayDeque<>();
+
+    private long lastArrival;
+    private long stallsAt = NEVER;
+
+    SocketStream(Simulation simulation, SimLink link, SimLink back) {
+        this.simulation = simulation;
+        this.link = link;
+        this.back = back;
+    }
+
+    void send(int byteCount, long latency, Runnable arrival) {
+        link.carry(new Segment(arrival), byteCount, latency);
+    }
+
+    /** An acknowledgement is simulated only if it has to wait. */
+    private void onArrival(Runnable arrival) {
+        if (stallsAt == NEVER && (!back.isPassable() || back.isClogged())) {
+            stallsAt = simulation.nanos() + RETRANSMISSION;
+            back.carry(new Acknowledgement(), 0, 0);
+        }
+        if (simulation.nanos() < stallsAt) {
+            arrival.run();
+        } else {
+            stalled.add(arrival);
+        }
+    }
+
+    private final class Segment implements Message {
+        private final Runnable action;
+
+        Segment(Runnable action) {
+            this.action = action;
+        }
+
+        @Override
+        public long arrival(long earliest) {
+            lastArrival = Math.max(lastArrival, earliest);
+            return lastArrival;
+        }
+
+        @Override
+        public boolean waitsForLink() {
+            return true;
+        }
+
+        @Override
+        public void arrive() {
+            onArrival(action);
+        }
+    }
+
+    private final class Acknowledgement implements Message {
+        @Override
+        public boolean waitsForLink() {
+            return true;
+        }
+
+        @Override
+        public void arrive() {
+            stallsAt = NEVER;
+            while (!stalled.isEmpty()) {
+                stalled.remove().run();
+            }
+        }
+    }
+}
