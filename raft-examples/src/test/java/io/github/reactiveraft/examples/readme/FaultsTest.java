@@ -1,5 +1,9 @@
 package io.github.reactiveraft.examples.readme;
 
+import io.github.reactiveraft.test.sim.CallTime;
+import io.github.reactiveraft.test.sim.CodeTimes;
+import java.time.Duration;
+import reactor.core.publisher.Mono;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.reactiveraft.api.RaftStatus;
@@ -33,6 +37,22 @@ class FaultsTest {
 
         cluster.freeDisk(follower);
         StepVerifier.create(cluster.awaitConverged()).verifyComplete();
+        // end
+    }
+
+    @Test
+    void callerThatGivesUpOnASlowCommandAddsOnce(RaftClusters clusters) {
+        // snippet: code-times
+        CodeTimes slow = CodeTimes.none().withApply(CallTime.of(Duration.ofMillis(200)));
+        RaftCluster<Long, String, Long> cluster = clusters.simulated(Tally::new, spec -> spec.codeTimes(slow));
+
+        Mono<Long> impatient = cluster.backgroundClient("c1")
+                .submit(5L)
+                .timeout(Duration.ofMillis(50), cluster.scheduler())
+                .retry();
+
+        StepVerifier.create(cluster.drive(impatient)).expectNext(5L).verifyComplete();
+        StepVerifier.create(cluster.read("total")).expectNext(5L).verifyComplete();
         // end
     }
 }
