@@ -66,6 +66,11 @@ final class Maven {
      * @param variables of the environment, as {@code NAME=VALUE}
      */
     List<String> run(Path project, List<String> variables, List<String> arguments) {
+        return run(project, variables, arguments, Duration.ofMinutes(10));
+    }
+
+    /** Likewise, for a build that may take longer. */
+    List<String> run(Path project, List<String> variables, List<String> arguments, Duration timeout) {
         Path fetched = Path.of(System.getProperty("localRepository"));
         List<String> command = new ArrayList<>(List.of("env", "MAVEN_OPTS=" + String.join(" ", JVM_OPTIONS)));
         command.addAll(variables);
@@ -84,7 +89,7 @@ final class Maven {
                 "-Drelease.url=" + release.toUri()));
         command.addAll(arguments);
         try (ChildProcess maven = ChildProcess.start(project, command)) {
-            assertThat(maven.exitCode(Duration.ofMinutes(10)))
+            assertThat(maven.exitCode(timeout))
                     .as(() -> String.join("\n", maven.outLines()) + maven.errLines())
                     .isZero();
             return maven.outLines();

@@ -58,6 +58,13 @@ record Release(String commit, List<String> modules) {
 
     static final Release V0_6 = new Release("3735d909", V0_3.modules());
 
+    static final Release LAST = V0_6;
+
+    /** Matches the packages that are API since release 0.3, without the prefix that all of ours have. */
+    static final String API_PACKAGES = "(api(\\.(host|model|spi))?"
+            + "|core(\\.(storage|backup|runtime))?|transport\\.rsocket|config|tables|rocksdb|micrometer|spring"
+            + "|recipes(\\.(bucket4j|shedlock|spring))?|test(\\.(contract|history|sim|disk))?)";
+
     /** That of the present code. */
     static final String CLASS_PATH = System.getProperty("java.class.path");
 
@@ -69,13 +76,7 @@ record Release(String commit, List<String> modules) {
     /** Returns a jar with the classes and resources of the release. */
     Path build(Path directory) throws IOException {
         Path sources = directory.resolve(commit);
-        List<String> command = new ArrayList<>(
-                List.of("sh", "-c", "git -C ../.. archive \"$@\" | tar -xf - -C \"$0\"", sources.toString(), commit));
-        modules.forEach(module -> command.add(module + "/src/main"));
-        try (ChildProcess git = ChildProcess.start(sources, command)) {
-            assumeTrue(git.exitCode() == 0 || "true".equals(System.getenv("CI")), "It takes Git and the whole history");
-            assertThat(git.exitCode()).as("%s", git.errLines()).isZero();
-        }
+        extract(modules.stream().map(module -> module + "/src/main").toList(), sources);
         Path jar = compile(sources);
         // The counter does not start without the files of its web page.
         Stream.of("raft-examples", "raft-commands")
@@ -83,6 +84,17 @@ record Release(String commit, List<String> modules) {
                 .filter(Files::isDirectory)
                 .forEach(resources -> run("jar", "uf", jar.toString(), "-C", resources.toString(), "."));
         return jar;
+    }
+
+    /** Copies files and directories of the release from Git. The test is skipped if the history lacks the release. */
+    void extract(List<String> paths, Path directory) {
+        List<String> command = new ArrayList<>(
+                List.of("sh", "-c", "git -C ../.. archive \"$@\" | tar -xf - -C \"$0\"", directory.toString(), commit));
+        command.addAll(paths);
+        try (ChildProcess git = ChildProcess.start(directory, command)) {
+            assumeTrue(git.exitCode() == 0 || "true".equals(System.getenv("CI")), "It takes Git and the whole history");
+            assertThat(git.exitCode()).as("%s", git.errLines()).isZero();
+        }
     }
 
     /** The class path of a program that runs with this jar in place of the present code. */

@@ -27,18 +27,16 @@ class ReleasedApiIT {
     private static final Pattern EXEMPT_IN_0_2 = Pattern.compile(
             "(core\\.(protocol|replicated|rehearsal)|core\\.(runtime|storage|backup)\\.[a-z]+|recipes\\.internal|test\\.(chaos|lab|cli|wire))\\..*");
 
-    /** The packages that are API since release 0.3, and the enum whose constants are the names of the settings. */
-    private static final Pattern API = Pattern.compile("(api(\\.(host|model|spi))?"
-            + "|core(\\.(storage|backup|runtime))?|transport\\.rsocket|config|tables|rocksdb|micrometer|spring"
-            + "|recipes(\\.(bucket4j|shedlock|spring))?|test(\\.(contract|history|sim|disk))?)\\.[A-Z].*"
-            + "|config\\.internal\\.Setting(#[A-Z_]+ FIELD| CLASS)_REMOVED");
+    /** The packages that are API, and the enum whose constants are the names of the settings. */
+    private static final Pattern API = Pattern.compile(
+            Release.API_PACKAGES + "\\.[A-Z].*|config\\.internal\\.Setting(#[A-Z_]+ FIELD| CLASS)_REMOVED");
 
     @TempDir
     Path directory;
 
     @Test
     void apiOfTheLastReleaseHasNoChanges() throws IOException, NotFoundException {
-        assertNoChangesSince(Release.V0_6);
+        assertNoChangesSince(Release.LAST);
     }
 
     @Test
