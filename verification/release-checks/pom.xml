@@ -159,6 +159,22 @@
 
     <build>
         <plugins>
+            <!-- These read the compiler's trees, which are not a Java SE API. -->
+            <plugin>
+                <groupId>de.thetaphi</groupId>
+                <artifactId>forbiddenapis</artifactId>
+                <executions>
+                    <execution>
+                        <id>tests</id>
+                        <configuration>
+                            <excludes combine.self="override">
+                                <exclude>**/SourceScanner.class</exclude>
+                                <exclude>**/TestCompiler.class</exclude>
+                            </excludes>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
             <!-- Users may build with it, so a test does. -->
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
