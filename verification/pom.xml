@@ -26,7 +26,7 @@
     </properties>
 
     <profiles>
-        <!-- These modules have only tests, and need test classes of others. A quick build compiles neither. -->
+        <!-- These modules have or run tests, and need test classes of others. A quick build compiles neither. -->
         <profile>
             <id>tests</id>
             <activation>
@@ -37,6 +37,7 @@
             <modules>
                 <module>system-tests</module>
                 <module>release-checks</module>
+                <module>reach</module>
             </modules>
         </profile>
     </profiles>

@@ -1,0 +1,4 @@
+@NullMarked
+package io.github.reactiveraft.reach;
+
+import org.jspecify.annotations.NullMarked;
