@@ -12,6 +12,7 @@ import io.github.reactiveraft.core.storage.InspectedSegment;
 import io.github.reactiveraft.core.storage.InspectedSnapshot;
 import io.github.reactiveraft.core.storage.StorageFinding;
 import io.github.reactiveraft.core.storage.StorageInspection;
+import io.github.reactiveraft.core.storage.StorageVerdict;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -125,7 +126,7 @@ record VerifyResultText(
     }
 
     private static String lost(StorageFinding finding) {
-        if (finding.firstIndex() == 0) {
+        if (finding.firstIndex() == 0 || finding.verdict() == StorageVerdict.CLEAN) {
             return "";
         }
         return finding.lastIndex() == 0
