@@ -1,13 +1,28 @@
 package io.github.reactiveraft.core.host.internal;
 
 import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.core.host.internal.catalog.CatalogCopy;
 import io.github.reactiveraft.core.host.internal.catalog.CatalogMachine;
+import io.github.reactiveraft.core.runtime.IoLane;
 import io.github.reactiveraft.core.runtime.internal.group.GroupHost;
 import java.util.Optional;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Scheduler;
 
-/** The members of the catalog are the hosts, and one that is removed there stops all its replicas. */
-public record CatalogGuard(CatalogMachine machine) implements GroupHost {
+/** Keeps the catalog from losing replicas: when a host is removed from its members, and in a forced recovery. */
+public record CatalogGuard(CatalogMachine machine, HostParts parts) implements GroupHost {
 
+    /** The copy has only committed changes, and can have those that a damaged log has lost. */
+    @Override
+    public Mono<Void> completeRecoveredState(Scheduler loop) {
+        return new IoLane(parts.io())
+                .call(() -> new CatalogCopy(parts.storage().catalogCopy()).read())
+                .publishOn(loop)
+                .doOnNext(machine::advanceTo)
+                .then();
+    }
+
+    /** The members of the catalog are the hosts, and one that is removed there stops all its replicas. */
     @Override
     public Optional<String> refusalToRemove(NodeId host) {
         int count = machine.catalog().replicaCount(host);

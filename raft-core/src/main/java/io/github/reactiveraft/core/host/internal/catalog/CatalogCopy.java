@@ -12,8 +12,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The file with the catalog as this host saw it last. The catalog's own log is applied only when it has a leader, and
- * the other groups must not wait for that. The copy only lets existing replicas start, so its loss costs time only. Its
- * methods block.
+ * the other groups must not wait for that. The copy lets existing replicas start, so its loss costs time only. A forced
+ * recovery also takes from it what a damaged log has lost. Its methods block.
  */
 public record CatalogCopy(Disk disk) {
     private static final Logger LOG = LoggerFactory.getLogger(CatalogCopy.class);

@@ -32,6 +32,13 @@ public final class CatalogMachine extends CatalogCodecs implements StateMachine<
         return catalog;
     }
 
+    /** Takes a committed state if it is later than the present one. Only for a forced recovery, before its snapshot. */
+    public void advanceTo(Catalog committed) {
+        if (committed.version() > catalog.version()) {
+            catalog = committed;
+        }
+    }
+
     /** Every level raises it, because the hosts learn from it which level all of them have allowed. */
     @Override
     public int commandVersion() {

@@ -48,8 +48,11 @@ public record RecoveredGroups(Optional<ClusterId> catalog, List<GroupId> groups)
 
     /** The commands that are still needed. */
     public Stream<String> replacements(Catalog now, ClusterIdentity own, NodeId self) {
+        // The successor knows no parent if damage has taken the entry with the former id.
+        boolean isSuccessor =
+                catalog.isPresent() && (own.parent().isPresent() ? catalog.equals(own.parent()) : own.isRestored());
         return groups.stream()
-                .filter(id -> catalog.isPresent() && catalog.equals(own.parent()))
+                .filter(id -> isSuccessor)
                 .flatMap(id -> Stream.ofNullable(now.group(id)))
                 .filter(group -> !group.isDeleted()
                         && now.host(self).kinds().contains(group.spec().kind()))

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Scheduler;
 
 /**
  * What a group shares with the other groups of its host. The defaults are those of a group that is alone. For any
@@ -91,6 +92,14 @@ public interface GroupHost {
 
     /** The replica is being recovered by force. It may be the last one, so a host must not refuse its state. */
     default void onForcedRecovery() {}
+
+    /**
+     * A forced recovery has replayed the log, and captures the state when this has completed on the given loop. A host
+     * may add what it knows of entries that the log has lost.
+     */
+    default Mono<Void> completeRecoveredState(Scheduler loop) {
+        return Mono.empty();
+    }
 
     /** The highest feature level that all hosts allow, also those without a replica of this group. */
     default int allowedLevel() {

@@ -138,6 +138,7 @@ public final class ForcedRecovery {
                         .publishOn(group.loop())
                         .flatMap(entries -> group.threads().change(() -> apply(entries)))
                         .repeat(() -> lastApplied < old.lastIndex()))
+                .then(group.host().completeRecoveredState(group.loop()))
                 .then(Mono.defer(this::startHistory));
     }
 
