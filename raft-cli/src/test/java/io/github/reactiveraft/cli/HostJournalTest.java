@@ -2,6 +2,7 @@ package io.github.reactiveraft.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.host.GroupStatus;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -13,6 +14,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import reactor.core.publisher.Flux;
 
 /** The offline commands on the files of a busy host, as a crash leaves them. */
@@ -129,5 +132,35 @@ class HostJournalTest extends HostFixture {
         start(1, root.resolve("crashed"));
 
         assertThat(read("a")).isEqualTo(value);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void onlyVoterGoesOnWithoutItsJournalUnderANewId(boolean isMarkDeleted) throws IOException {
+        createGroups(1);
+        String value = writeIntoJournal();
+        Optional<ClusterId> formerId = clusterIdOf("a");
+        Path imported = root.resolve("crashed/import/a");
+        Path crashed = crash();
+        Files.createDirectories(root.resolve("crashed/import"));
+        Files.move(crashed, imported);
+        Files.delete(files(root.resolve("crashed"), "journal-").get(0));
+        if (isMarkDeleted) {
+            Files.delete(imported.resolve("needs-journal"));
+        }
+
+        String report =
+                raft("log unsafe-recover --accept-data-loss " + imported).done();
+        start(1, root.resolve("crashed"));
+        raft("groups unsafe-replace a --directory DIR/crashed --accept-data-loss")
+                .done();
+
+        assertThat(report.contains("which is missing")).isEqualTo(!isMarkDeleted);
+        assertThat(read("a")).isNotEqualTo(value);
+        assertThat(clusterIdOf("a")).isPresent().isNotEqualTo(formerId);
+    }
+
+    private Optional<ClusterId> clusterIdOf(String group) {
+        return Optional.ofNullable(first().placement().groups().get(group)).flatMap(GroupStatus::clusterId);
     }
 }

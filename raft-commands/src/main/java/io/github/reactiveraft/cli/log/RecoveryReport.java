@@ -6,6 +6,7 @@ import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.model.EntryId;
 import io.github.reactiveraft.cli.json.ClusterIdFields;
 import io.github.reactiveraft.core.storage.InspectedIdentity;
+import io.github.reactiveraft.core.storage.LostEnd;
 import io.github.reactiveraft.core.storage.LostMajority;
 import io.github.reactiveraft.core.storage.StorageInspection;
 import io.github.reactiveraft.core.storage.StorageVerdict;
@@ -40,17 +41,33 @@ record RecoveryReport(
         @Nullable String parentClusterId,
         List<String> joining) {
 
-    /** @param isOutdated whether other members have refused the data, and the node can no longer start from it */
-    record Survivor(String node, String directory, long term, long index, boolean isOutdated) {
+    /**
+     * One of the directories, with the last entry that it can give.
+     *
+     * @param isOutdated whether other members have refused the data, and the node can no longer start from it
+     * @param lostEnd null if its log is whole
+     */
+    record Survivor(
+            String node,
+            String directory,
+            long term,
+            long index,
+            boolean isOutdated,
+            @Nullable LostEntries lostEnd) {
 
-        static Survivor of(StorageInspection found) {
-            EntryId last = found.log().lastEntry();
+        static Survivor of(StorageInspection found, List<LostEnd> lostEnds) {
+            LostEnd lost = lostEnds.stream()
+                    .filter(each -> each.directory().equals(found.directory()))
+                    .findFirst()
+                    .orElse(null);
+            EntryId last = lost == null ? found.log().lastEntry() : lost.lastEntry();
             return new Survivor(
                     name(found),
                     found.directory(),
                     last.term(),
                     last.index(),
-                    found.verdict() == StorageVerdict.UNUSABLE);
+                    found.verdict() == StorageVerdict.UNUSABLE,
+                    lost == null ? null : LostEntries.of(lost));
         }
 
         String text() {
@@ -60,7 +77,9 @@ record RecoveryReport(
     }
 
     static RecoveryReport of(LostMajority left, boolean isDone, @Nullable Members wanted) {
-        List<Survivor> survivors = left.survivors().stream().map(Survivor::of).toList();
+        List<Survivor> survivors = left.survivors().stream()
+                .map(found -> Survivor.of(found, left.lostEnds()))
+                .toList();
         SortedSet<String> voters =
                 new TreeSet<>(left.voters().stream().map(NodeId::value).toList());
         SortedSet<String> missing = new TreeSet<>(voters);
@@ -92,7 +111,7 @@ record RecoveryReport(
     }
 
     /** For people. */
-    List<String> lines(List<StorageInspection> withLostEnd) {
+    List<String> lines() {
         if (isMajorityLeft) {
             return List.of(
                     isOnlyVoter
@@ -106,8 +125,7 @@ record RecoveryReport(
         lines.add("Of the voters " + voters + ", " + (missing.isEmpty() ? "none" : missing) + " are missing.");
         lines.add("The logs that are left: "
                 + String.join(", ", survivors.stream().map(Survivor::text).toList()) + ".");
-        withLostEnd.forEach(found -> lines.add("The log of " + name(found) + " is damaged, and has lost its end."
-                + " What no other log has is gone, even if it was acknowledged."));
+        lines.addAll(damage());
         lines.add(best + " has the best one, in " + directory + ".");
         long last = survivors.stream()
                 .filter(left -> left.node().equals(best))
@@ -117,7 +135,9 @@ record RecoveryReport(
             lines.add("Its entries " + (lastCommitted + 1) + " to " + last
                     + " may or may not have been acknowledged. All of them will be kept.");
         }
-        lines.add("Entries that only missing members had are gone, even if they were acknowledged.");
+        if (!missing.isEmpty()) {
+            lines.add("Entries that only missing members had are gone, even if they were acknowledged.");
+        }
         lines.add("Members that come back later are refused. They have to start anew in empty directories.");
         if (!missing.isEmpty()) {
             lines.addAll(otherMachines());
@@ -130,6 +150,23 @@ record RecoveryReport(
                                         : "Then start " + joining + " with empty directories.")
                                 + " Until it starts, you can undo this: delete the file 'recovery' in its directory."
                         : "Nothing was changed. To go on from " + best + " alone, add --accept-data-loss.");
+        return lines;
+    }
+
+    private List<String> damage() {
+        List<String> lines = new ArrayList<>();
+        for (Survivor left : survivors) {
+            if (left.lostEnd() != null) {
+                lines.add("The log of " + left.node() + " is damaged, and has lost its end. "
+                        + left.lostEnd().text());
+            }
+        }
+        if (!lines.isEmpty()) {
+            lines.add("What the best log lacks of that is gone, even if it was acknowledged.");
+            if (!isOnlyVoter) {
+                lines.add("If other members are left, run all together first: they repair each other where they can.");
+            }
+        }
         return lines;
     }
 

@@ -30,7 +30,7 @@ import picocli.CommandLine.Spec;
                     + " left, and what may be lost if the cluster goes on from it alone.",
             "Changes nothing without --accept-data-loss."
         },
-        footer = "Exit code 0: it was told, or done. 1: the directories are damaged or do not belong together. "
+        footer = "Exit code 0: it was told, or done. 1: the directories cannot be used, or do not belong together. "
                 + "2: one is in use or cannot be read.")
 public final class UnsafeRecoverCommand implements Callable<Integer> {
 
@@ -65,7 +65,7 @@ public final class UnsafeRecoverCommand implements Callable<Integer> {
     public Integer call() {
         PrintWriter out = spec.commandLine().getOut();
         try {
-            LostMajority left = LostMajority.of(directories.stream()
+            LostMajority left = LostMajority.upToDamage(directories.stream()
                     .map(AdoptedFiles::catalogIn)
                     .map(RaftStorage::in)
                     .toList());
@@ -80,7 +80,7 @@ public final class UnsafeRecoverCommand implements Callable<Integer> {
             if (isJsonWanted) {
                 out.println(Json.line(report));
             } else {
-                report.lines(left.withLostEnd()).forEach(out::println);
+                report.lines().forEach(out::println);
             }
             if (directories.stream()
                     .allMatch(each -> ReplicaDirectories.in(each).isEmpty())) {

@@ -2,10 +2,13 @@ package io.github.reactiveraft.cli.log;
 
 import io.github.reactiveraft.api.spi.StorageException;
 import io.github.reactiveraft.core.host.internal.HostRecovery;
+import io.github.reactiveraft.core.storage.LostEnd;
+import io.github.reactiveraft.core.storage.LostMajority;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -56,29 +59,58 @@ final class UnsafeRecoverHostCommand implements Callable<Integer> {
     private void report(HostRecovery host, PrintWriter out) throws IOException {
         if (host.catalog().isMajorityLeft()) {
             out.println("This host is the only voter of the catalog. Start it.");
+            host.lostEnds()
+                    .forEach((group, lost) -> out.println(group + " is damaged, and needs a recovery of its own, see"
+                            + " docs/operate/hosts.md, unless other replicas repair it. "
+                            + LostEntries.of(lost).text()));
             return;
         }
-        out.println("The catalog's voters are " + host.catalog().voters()
-                + ". If a majority of them still has its directory, only start them: nothing is lost.");
-        if (!host.catalog().withLostEnd().isEmpty()) {
-            out.println(
-                    "The catalog's log is damaged, and has lost its end. Groups that were created there are forgotten,"
-                            + " but their directories stay in 'groups': compare those with the lists below.");
-        }
-        out.println("These groups go on from this host, and lose the commands that only other hosts had: "
-                + host.recoverable());
-        if (!host.untouched().isEmpty()) {
-            out.println("These have their only voter here, and lose nothing: " + host.untouched());
-        }
-        host.lost()
-                .forEach((group, reason) -> out.println(
-                        group + " is not recovered, and needs 'raft groups unsafe-replace' with a backup: " + reason));
+        reportCatalog(host.catalog(), out);
+        reportGroups(host, out);
         if (isLossAccepted) {
             host.unsafeRecover();
             out.println(
                     "Start this host now. Start the others only with empty directories, and add them with 'raft hosts add'.");
         } else {
             out.println("Nothing was changed. Stop all hosts, and on one of them, add --accept-data-loss.");
+        }
+    }
+
+    private static void reportCatalog(LostMajority catalog, PrintWriter out) {
+        if (catalog.voters().size() > 1) {
+            out.println("The catalog's voters are " + catalog.voters()
+                    + ". If a majority of them still has its directory intact, only start them: nothing is lost.");
+        }
+        for (LostEnd lost : catalog.lostEnds()) {
+            out.println("The catalog's log is damaged, and has lost its end. "
+                    + LostEntries.of(lost).text());
+            out.println("This host's copy of the catalog makes up for that, except perhaps for the very last changes.");
+        }
+    }
+
+    private static void reportGroups(HostRecovery host, PrintWriter out) {
+        List<String> whole = host.recoverable().stream()
+                .filter(group -> !host.lostEnds().containsKey(group))
+                .toList();
+        if (!whole.isEmpty()) {
+            out.println("These groups go on from this host, and lose the commands that only other hosts had: " + whole);
+        }
+        host.lostEnds()
+                .forEach((group, lost) -> out.println(group + " goes on from this host, but its log here is damaged,"
+                        + " so it can lose commands that this host has acknowledged. "
+                        + LostEntries.of(lost).text()));
+        if (!host.untouched().isEmpty()) {
+            out.println("These have their only voter here, and lose nothing: " + host.untouched());
+        }
+        host.lost()
+                .forEach((group, reason) -> out.println(
+                        group + " is not recovered, and needs 'raft groups unsafe-replace' with a backup: " + reason));
+        if (!host.unlisted().isEmpty()) {
+            out.println(
+                    "The copy of the catalog does not list these directories in 'groups', so they are left as they are: "
+                            + host.unlisted()
+                            + ". If such a group is missing afterwards, create it, and recover it from that"
+                            + " replica, see docs/operate/hosts.md");
         }
     }
 }

@@ -12,6 +12,7 @@ import io.github.reactiveraft.api.spi.StorageException;
 import io.github.reactiveraft.api.spi.StorageException.Reason;
 import io.github.reactiveraft.core.storage.internal.file.StorageErrors;
 import io.github.reactiveraft.core.storage.internal.inspect.DirectoryInspector;
+import io.github.reactiveraft.core.storage.internal.journal.JournalReader;
 import io.github.reactiveraft.core.storage.internal.recovery.RestoredMembership;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -29,6 +30,9 @@ import org.jspecify.annotations.Nullable;
  * The directories that are left of a cluster after a majority of its voters is lost for good. The cluster can go on
  * from one of them, but may lose entries that were acknowledged. None of its nodes may run.
  *
+ * <p>A damaged log counts up to its first gap, whether or not its node has started since, but towards no majority.
+ * Neither does a replica in the directory {@code import} of a host.
+ *
  * <p>If the directories are on different machines, read each one there, and compare {@link #clusterIdentity} and
  * {@link #lastEntry}. Recover on one machine only, and only if no majority is left on all of them together.
  *
@@ -39,15 +43,15 @@ public final class LostMajority {
     private final List<Survivor> survivors;
     private final Survivor best;
 
-    /** @param hasLostEnd whether damage has cut its log short, so that it counts towards no majority */
+    /** @param lastEntry the last one before the first gap */
     private record Survivor(
             RaftStorage storage,
             StorageInspection found,
             Membership membership,
             @Nullable ClusterIdentity cluster,
             boolean isChosen,
-            boolean ignoresLastSync,
-            boolean hasLostEnd) {
+            EntryId lastEntry,
+            @Nullable LostEnd lostEnd) {
 
         InspectedIdentity identity() {
             return Objects.requireNonNull(found.identity(), "identity");
@@ -57,8 +61,9 @@ public final class LostMajority {
             return identity().node();
         }
 
-        EntryId lastEntry() {
-            return found.log().lastEntry();
+        /** Whether its node can be started with all that it has acknowledged. */
+        boolean isIntact() {
+            return found.verdict().isSound() && lostEnd == null && !JournalReader.isInImport(storage.disk());
         }
 
         long term() {
@@ -70,21 +75,35 @@ public final class LostMajority {
     private LostMajority(List<Survivor> survivors) {
         this.survivors = survivors;
         this.best = survivors.stream()
-                .max(Comparator.comparing(Survivor::lastEntry))
+                .max(Comparator.comparing(Survivor::lastEntry)
+                        .thenComparing(Survivor::isChosen)
+                        .thenComparing(left -> left.lostEnd() == null))
                 .orElseThrow(() -> new IllegalArgumentException("No directory was given"));
     }
 
     /**
-     * Reads the directories that are left, and changes nothing. A log that has lost only its end is taken up to there,
-     * but counts towards no majority.
+     * Like {@link #upToDamage}, but refuses a log with readable entries behind a gap, which a recovery would give up.
      *
-     * @throws StorageException if one is in use, damaged or empty, or if they do not belong together
-     * @throws IllegalArgumentException if there is none
+     * @throws StorageException also for such a log
      */
     public static LostMajority of(List<RaftStorage> directories) {
+        return read(directories, false);
+    }
+
+    /**
+     * Reads the directories that are left, and changes nothing. {@link #lostEnds} says what damage has taken.
+     *
+     * @throws StorageException if one is in use, empty or damaged beyond use, or if they do not belong together
+     * @throws IllegalArgumentException if there is none
+     */
+    public static LostMajority upToDamage(List<RaftStorage> directories) {
+        return read(directories, true);
+    }
+
+    private static LostMajority read(List<RaftStorage> directories, boolean givesUpStranded) {
         List<Survivor> survivors = new ArrayList<>();
         for (RaftStorage storage : directories) {
-            Survivor survivor = read(storage);
+            Survivor survivor = read(storage, givesUpStranded);
             survivors.forEach(other -> requireFits(survivor, other));
             survivors.add(survivor);
         }
@@ -93,37 +112,34 @@ public final class LostMajority {
         return result;
     }
 
-    private static Survivor read(RaftStorage storage) {
-        try {
-            try (DirectoryInspector whole = DirectoryInspector.open(storage.disk())) {
-                if (whole.damage() == null) {
-                    return read(storage, whole, false);
-                }
+    private static Survivor read(RaftStorage storage, boolean givesUpStranded) {
+        try (DirectoryInspector inspector = DirectoryInspector.open(storage.disk())) {
+            Survivor survivor = read(storage, inspector);
+            if (!givesUpStranded && inspector.hasStrandedEntries()) {
+                throw new StorageException(
+                        Reason.CORRUPT,
+                        survivor.found().directory() + " has a gap in its log, with readable entries behind it:"
+                                + " LostMajority.upToDamage goes on without those",
+                        inspector.damage());
             }
-            try (DirectoryInspector upToDamage = DirectoryInspector.open(storage.disk(), true)) {
-                return read(storage, upToDamage, true);
-            }
+            return survivor;
         } catch (IOException e) {
             throw StorageErrors.unreadable(storage.disk().locate(""), e);
         }
     }
 
-    private static Survivor read(RaftStorage storage, DirectoryInspector inspector, boolean ignoresLastSync) {
+    private static Survivor read(RaftStorage storage, DirectoryInspector inspector) {
         StorageInspection found = inspector.inspection();
-        StorageException damage = inspector.damage();
-        if (damage != null) {
+        StorageFinding obstacle = inspector.obstacle();
+        if (obstacle != null) {
+            StorageException damage = inspector.damage();
             throw new StorageException(
-                    damage.reason(),
-                    "No cluster can go on from " + found.directory() + ": "
-                            + found.findings().stream()
-                                    .filter(finding -> finding.verdict().equals(found.verdict()))
-                                    .map(finding -> finding.file() + ": " + finding.what())
-                                    .findFirst()
-                                    .orElse(String.valueOf(damage.getMessage()))
+                    damage == null ? Reason.CORRUPT : damage.reason(),
+                    "No cluster can go on from " + found.directory() + ": " + obstacle.file() + ": " + obstacle.what()
                             + ". Leave it out, if there are others",
                     damage);
         }
-        if (found.identity() == null || found.log().lastEntry().equals(EntryId.NONE)) {
+        if (found.identity() == null || inspector.lastEntry().equals(EntryId.NONE)) {
             throw unfit(
                     found.directory() + " has no entries, so there is nothing to go on from: leave it out. If no"
                             + " directory has entries, restore a backup, or start all members empty to bootstrap a new cluster");
@@ -134,8 +150,8 @@ public final class LostMajority {
                 inspector.membership(),
                 inspector.cluster(),
                 inspector.isChosen(),
-                ignoresLastSync,
-                ignoresLastSync || inspector.isLossAccepted());
+                inspector.lastEntry(),
+                inspector.lostEnd());
     }
 
     private static StorageException unfit(String why) {
@@ -211,17 +227,16 @@ public final class LostMajority {
         return survivors.stream().map(Survivor::found).toList();
     }
 
-    /** The directories whose logs have lost their end by damage, and so may lack acknowledged entries. */
-    public List<StorageInspection> withLostEnd() {
+    /** What damage has taken from the logs, in the order given; nothing for a log that is whole. */
+    public List<LostEnd> lostEnds() {
         return survivors.stream()
-                .filter(Survivor::hasLostEnd)
-                .map(Survivor::found)
+                .flatMap(left -> Stream.ofNullable(left.lostEnd()))
                 .toList();
     }
 
     /**
-     * The directory from which a recovery goes on. It has the best log: the one whose last entry has the latest term,
-     * and among those the longest (§5.4.1).
+     * The directory from which a recovery goes on. It has the best log: the one whose last entry before any gap has the
+     * latest term, and among those the longest (§5.4.1).
      */
     public StorageInspection best() {
         return best.found();
@@ -270,8 +285,7 @@ public final class LostMajority {
     private boolean counts(Survivor left, SortedSet<NodeId> voters) {
         long data = best.membership().dataOf(left.node());
         return voters.contains(left.node())
-                && left.found().verdict().isSound()
-                && !left.hasLostEnd()
+                && left.isIntact()
                 && (data == 0 ? best.cluster() == null : data == left.identity().incarnation());
     }
 
@@ -281,14 +295,14 @@ public final class LostMajority {
     }
 
     /**
-     * Makes the node with the best log the only voter, from its next start on. It keeps its whole log, and all of it
-     * counts as committed. Entries that only lost members had are gone, even if they were acknowledged. Members that
-     * come back are refused, and have to start anew in empty directories. At that start, the cluster gets a new id, its
-     * indexes jump above all earlier ones, and its sessions end, as in a restore.
+     * Makes the node with the best log the only voter, from its next start on. It keeps its log up to
+     * {@link #lastEntry}, and all of that counts as committed. Entries that only lost members had are gone, even if
+     * they were acknowledged. Members that come back are refused, and have to start anew in empty directories. At that
+     * start, the cluster gets a new id, its indexes jump above all earlier ones, and its sessions end, as in a restore.
      *
      * <p>This writes one small file, {@code recovery}: in a crash, all is done or nothing. Until the node starts,
      * deleting that file undoes it. If the last entries of the log are in a host's journal, this method first copies
-     * them into the directory.
+     * them into the directory. If that journal is damaged or missing, the directory keeps a record of the loss.
      *
      * @throws IllegalStateException if a majority is left
      * @throws StorageException if the directory is in use, has changed since it was read, or cannot be written
@@ -322,7 +336,7 @@ public final class LostMajority {
             throw new IllegalStateException("A majority is left: start its nodes");
         }
         Disk disk = best.storage().disk();
-        try (DirectoryInspector now = DirectoryInspector.open(disk, best.ignoresLastSync())) {
+        try (DirectoryInspector now = DirectoryInspector.open(disk)) {
             if (!now.inspection().equals(best.found())) {
                 throw unfit(best.found().directory() + " has changed since it was read: begin again");
             }

@@ -274,7 +274,7 @@ class JournalDamageTest {
         JournalMark.delete(log.disk);
 
         LostMajority left = LostMajority.of(List.of(RaftStorage.on(log.disk)));
-        assertThat(left.withLostEnd()).hasSize(1);
+        assertThat(left.lostEnds()).hasSize(1);
         left.unsafeRecover();
 
         assertThat(log.newStorage().open(log.identity).lastIndex())

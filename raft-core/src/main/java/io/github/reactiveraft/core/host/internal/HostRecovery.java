@@ -10,6 +10,7 @@ import io.github.reactiveraft.core.host.internal.catalog.CatalogCopy;
 import io.github.reactiveraft.core.host.internal.catalog.CatalogGroup;
 import io.github.reactiveraft.core.host.internal.catalog.RecoveredGroups;
 import io.github.reactiveraft.core.storage.Disk;
+import io.github.reactiveraft.core.storage.LostEnd;
 import io.github.reactiveraft.core.storage.LostMajority;
 import io.github.reactiveraft.core.storage.RaftStorage;
 import io.github.reactiveraft.core.storage.internal.file.IdentityFile;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Lets a cluster of hosts go on from the directory of one stopped host, after the catalog has lost its majority for
@@ -37,11 +39,13 @@ public final class HostRecovery {
     private final List<GroupId> recoverable = new ArrayList<>();
     private final List<String> untouched = new ArrayList<>();
     private final SortedMap<String, String> lost = new TreeMap<>();
+    private final SortedMap<String, LostEnd> lostEnds = new TreeMap<>();
+    private final List<GroupId> unlisted;
 
     /** Reads the directory, and changes nothing. Throws {@link StorageException} if it is in use or damaged. */
     public HostRecovery(Path root) throws IOException {
         this.root = root;
-        this.catalog = LostMajority.of(List.of(RaftStorage.in(AdoptedFiles.catalogIn(root))));
+        this.catalog = LostMajority.upToDamage(List.of(RaftStorage.in(AdoptedFiles.catalogIn(root))));
         if (!IdentityFile.read(Disk.in(root)).owner().group().equals(HostAdmin.CATALOG_GROUP)) {
             throw new IllegalArgumentException(root + " is the directory of a single group: use unsafe-recover");
         }
@@ -54,6 +58,12 @@ public final class HostRecovery {
                     root + " has no readable list of its groups: use another host's directory, or restore a backup");
         }
         copy.groups().values().stream().filter(group -> !group.isDeleted()).forEach(group -> examine(group, begun));
+        try (Stream<Path> all = Files.list(root.resolve("groups"))) {
+            this.unlisted = all.sorted()
+                    .flatMap(path -> GroupId.tryParse(String.valueOf(path.getFileName())).stream())
+                    .filter(id -> !copy.hasHad(id))
+                    .toList();
+        }
     }
 
     private Optional<ClusterId> catalogId() {
@@ -63,21 +73,27 @@ public final class HostRecovery {
     private void examine(CatalogGroup group, List<GroupId> begun) {
         GroupId id = group.id();
         if (begun.contains(id) && !Files.exists(inPlace(id)) && Files.exists(imported(id))) {
-            recoverable.add(id);
+            examine(id, imported(id));
         } else if (!Files.exists(inPlace(id))) {
             lost.put(id.name(), "its replicas are on " + group.assignment().holders());
         } else if (Files.exists(imported(id))) {
             throw new IllegalArgumentException(imported(id) + " is in the way: move it out of the host's directory");
         } else {
-            try {
-                if (LostMajority.of(List.of(RaftStorage.in(inPlace(id)))).isMajorityLeft()) {
-                    untouched.add(id.name());
-                } else {
-                    recoverable.add(id);
-                }
-            } catch (StorageException unusable) {
-                lost.put(id.name(), String.valueOf(unusable.getMessage()));
+            examine(id, inPlace(id));
+        }
+    }
+
+    private void examine(GroupId id, Path directory) {
+        try {
+            LostMajority replica = LostMajority.upToDamage(List.of(RaftStorage.in(directory)));
+            replica.lostEnds().forEach(end -> lostEnds.put(id.name(), end));
+            if (replica.isMajorityLeft()) {
+                untouched.add(id.name());
+            } else {
+                recoverable.add(id);
             }
+        } catch (StorageException unusable) {
+            lost.put(id.name(), String.valueOf(unusable.getMessage()));
         }
     }
 
@@ -96,6 +112,16 @@ public final class HostRecovery {
     /** The groups that go on from their replica here, which may lack acknowledged commands. */
     public List<String> recoverable() {
         return recoverable.stream().map(GroupId::name).toList();
+    }
+
+    /** Those of the {@link #recoverable} groups whose log here is damaged. */
+    public SortedMap<String, LostEnd> lostEnds() {
+        return Collections.unmodifiableSortedMap(lostEnds);
+    }
+
+    /** The directories in {@code groups} that the copy of the catalog has never heard of. They are not touched. */
+    public List<GroupId> unlisted() {
+        return unlisted;
     }
 
     /** Those whose only voter is here, so that they lose nothing. */
@@ -122,7 +148,7 @@ public final class HostRecovery {
                 imports.forceDirectory("");
                 groups.forceDirectory("");
             }
-            LostMajority replica = LostMajority.of(List.of(RaftStorage.in(imported(id))));
+            LostMajority replica = LostMajority.upToDamage(List.of(RaftStorage.in(imported(id))));
             if (!replica.isChosen()) {
                 replica.unsafeRecover();
             }

@@ -131,14 +131,46 @@ class UnsafeRecoverCommandTest {
         assertThat(out.toString())
                 .contains(
                         "n9 up to entry 1 ",
-                        "The log of n9 is damaged, and has lost its end.",
+                        "The log of n9 is damaged, and has lost its end. It lacks the entries 2 to 2 ",
                         "add --accept-data-loss")
                 .doesNotContain("Start n9");
+        assertThat(run("counter log unsafe-recover data/n9 --json")).isZero();
+        assertThat(JsonMapper.shared()
+                        .readTree(out.toString())
+                        .at("/survivors/0/lostEnd/firstIndex")
+                        .asLong())
+                .isEqualTo(2);
         assertThat(run("counter log verify data/n9")).isNotZero();
 
         assertThat(run("counter log unsafe-recover data/n9 --accept-data-loss")).isZero();
         assertThat(out.toString()).contains("Start n9 now");
         assertThat(run("counter log verify data/n9")).isZero();
+    }
+
+    @Test
+    void damagedLogCountsUpToItsGapAlsoAfterAStartAndIsCleanOnceRepaired() throws IOException {
+        append("n2", 7, "lost");
+        append("n2", 8, "stranded");
+        Path segment = directory.resolve("n2").resolve("segment-0000000001-0000000000000000001.log");
+        byte[] bytes = Files.readAllBytes(segment);
+        bytes[new String(bytes, ISO_8859_1).indexOf("lost")] ^= 1;
+        Files.write(segment, bytes);
+        opened("n2").close();
+
+        assertThat(run("counter log unsafe-recover data/n1 data/n2")).isZero();
+        assertThat(out.toString()).contains("n2 up to entry 6 ", "lacks the entries 7 to 8", "n2 has the best one");
+
+        append("n2", 7, "lost");
+        append("n2", 8, "stranded");
+        assertThat(run("counter log verify data/n2")).isZero();
+        assertThat(out.toString()).contains("nothing is lost").doesNotContain("are lost");
+    }
+
+    private void append(String node, long index, String command) {
+        LogStorage storage = opened(node);
+        Proposal entry = Proposal.command(Bytes.of(command.getBytes(ISO_8859_1)));
+        storage.write(List.of(new LogWrite(null, 0, EntryBatch.encode(index, 3, 0, List.of(entry)))));
+        storage.close();
     }
 
     /** And the last one shows that it was done. */

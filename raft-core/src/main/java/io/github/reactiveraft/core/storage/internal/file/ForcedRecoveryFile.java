@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Creating it is the decision, and takes effect as a whole or not at all. The next start carries it out. The file
  * stays, so that every later start and inspection can tell.
  *
- * @param last the last entry of the log when it was decided
+ * @param last the last entry before the first gap of the log when it was decided; later ones are given up
  * @param term the first term of the new {@link Era}
  * @param membership the first one of the new cluster; null if the node is to be its only member
  */
@@ -67,10 +67,16 @@ public record ForcedRecoveryFile(
         return decision != null && nodeTerm < decision.term;
     }
 
-    /** Like {@link #isDue}, for a caller that leaves the report of a damaged file to {@link #read}. */
-    public static boolean isIntactAndDue(Disk disk, FileOwner owner, long nodeTerm) throws IOException {
+    /**
+     * Whether a decision that is still due gives up all that a log lacks behind this entry. It does not cover damage
+     * that has shortened the log since. A damaged file covers nothing, and {@link #read} reports it.
+     *
+     * @param last the last entry before the first gap, or that of the snapshot if it replaces the log
+     */
+    public static boolean givesUpAfter(Disk disk, FileOwner owner, long nodeTerm, EntryId last) throws IOException {
         try {
-            return isDue(disk, owner, nodeTerm);
+            ForcedRecoveryFile decision = read(disk, disk.list(""), owner);
+            return decision != null && decision.isDue(nodeTerm, last.term()) && last.compareTo(decision.last) >= 0;
         } catch (StorageException reportedElsewhere) {
             return false;
         }

@@ -16,8 +16,8 @@ public final class StorageErrors {
             + " forget votes and entries";
 
     private static final String ONLY_VOTER_ADVICE = ". Nothing was changed. This member is the only voter, so no other"
-            + " can repair its log: check the device, keep a copy of the directory, and restore a backup. If only the end of the log is lost,"
-            + " 'Damaged data' in the manual's troubleshooting page says how to go on without it";
+            + " can repair its log: check the device, keep a copy of the directory, and restore a backup. Or go on"
+            + " with the entries before the damage, as 'Damaged data' in the manual's troubleshooting page says";
 
     private static final String SNAPSHOT_ADVICE =
             ". The node puts the file aside and stops. Check the device and start the node again:"

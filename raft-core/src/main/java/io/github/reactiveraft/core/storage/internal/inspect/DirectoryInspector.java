@@ -13,6 +13,8 @@ import io.github.reactiveraft.core.storage.InspectedIdentity;
 import io.github.reactiveraft.core.storage.InspectedLog;
 import io.github.reactiveraft.core.storage.InspectedSegment;
 import io.github.reactiveraft.core.storage.InspectedSnapshot;
+import io.github.reactiveraft.core.storage.LostEnd;
+import io.github.reactiveraft.core.storage.StorageFinding;
 import io.github.reactiveraft.core.storage.StorageInspection;
 import io.github.reactiveraft.core.storage.StorageVerdict;
 import io.github.reactiveraft.core.storage.internal.file.AtomicFile;
@@ -52,17 +54,16 @@ public final class DirectoryInspector implements Closeable {
     private final SnapshotInspector snapshots;
     private final LogInspector log;
     private final JournalReader journals;
-    private final boolean acceptsLostEnd;
     private JournalReplay replay = JournalReplay.NONE;
     private @Nullable StorageInspection inspection;
     private Membership membership = Membership.NONE;
     private @Nullable FileOwner owner;
     private @Nullable ClusterIdentity cluster;
     private boolean isChosen;
-    private boolean isLossAccepted;
+    private boolean isJournalMissing;
+    private @Nullable LostEnd lostEnd;
 
-    private DirectoryInspector(Disk disk, @Nullable Closeable lock, JournalReader journals, boolean acceptsLostEnd) {
-        this.acceptsLostEnd = acceptsLostEnd;
+    private DirectoryInspector(Disk disk, @Nullable Closeable lock, JournalReader journals) {
         this.journals = journals;
         this.disk = disk;
         this.lock = lock;
@@ -73,18 +74,8 @@ public final class DirectoryInspector implements Closeable {
 
     /** Locks the directory and reads everything once. The caller must close the result. */
     public static DirectoryInspector open(Disk writable) throws IOException {
-        return open(writable, false);
-    }
-
-    /**
-     * The same, perhaps as the start after a forced recovery would read it.
-     *
-     * @param acceptsLostEnd whether to ignore the {@link LastSync}
-     */
-    public static DirectoryInspector open(Disk writable, boolean acceptsLostEnd) throws IOException {
         Disk disk = new ReadOnlyDisk(writable);
-        DirectoryInspector inspector =
-                new DirectoryInspector(disk, lock(disk), JournalReader.beside(writable), acceptsLostEnd);
+        DirectoryInspector inspector = new DirectoryInspector(disk, lock(disk), JournalReader.beside(writable));
         boolean opened = false;
         try {
             inspector.inspect();
@@ -143,9 +134,25 @@ public final class DirectoryInspector implements Closeable {
         return cluster;
     }
 
-    /** Whether an operator has given up what a damaged journal has lost, by deleting the {@link JournalMark}. */
-    public boolean isLossAccepted() {
-        return isLossAccepted;
+    /** The last entry that a start can use: the one before the first gap in the log, or that of the snapshot. */
+    public EntryId lastEntry() {
+        return log.index().lastEntryWith(snapshots.newest());
+    }
+
+    /** What the directory lacks behind {@link #lastEntry}, even if that was given up; null if nothing is known to. */
+    public @Nullable LostEnd lostEnd() {
+        return lostEnd;
+    }
+
+    /** Whether entries can be read behind the first gap, and nobody has given them up. */
+    public boolean hasStrandedEntries() {
+        return damage() != null && log.hasStrandedAfter(lastEntry());
+    }
+
+    /** What keeps a forced recovery from using the directory, or null if nothing does. */
+    public @Nullable StorageFinding obstacle() {
+        StorageFinding obstacle = findings.obstacle();
+        return obstacle == null && lastEntry().equals(EntryId.NONE) ? findings.firstLoss() : obstacle;
     }
 
     /** Whether the next start makes the node the only voter, see {@link ForcedRecoveryFile}. */
@@ -164,10 +171,14 @@ public final class DirectoryInspector implements Closeable {
         if (owner == null) {
             throw new IllegalStateException("Nobody owns " + disk.locate(""));
         }
+        if (lostEnd != null && disk.list("").contains(JournalMark.NAME)) {
+            // Takes over from the mark, for the case that the decision is interrupted or undone.
+            MissingTailFile.write(writable, lostEnd.lastKnown());
+        }
         // The directory may be moved to another host next.
         replay.writeInto(writable);
         JournalMark.delete(writable);
-        new ForcedRecoveryFile(owner, log.index().lastEntry(), term, first).create(writable);
+        new ForcedRecoveryFile(owner, lastEntry(), term, first).create(writable);
     }
 
     /**
@@ -249,32 +260,22 @@ public final class DirectoryInspector implements Closeable {
         boolean isAlone = identity != null
                 && log.isAlone(identity.owner().node(), snapshots.membership(identity.initialMembers()));
         StorageVerdict loss = isAlone ? StorageVerdict.CORRUPT : StorageVerdict.DOUBTFUL;
-        EntryId lacking = snapshots.judge(log.index(), log.start(), loss);
-        EntryId stored = readStored(names, term);
-        noteJournal(names);
-        List<EntryId> claims = new ArrayList<>(List.of(lacking, stored == null ? EntryId.NONE : stored));
-        isLossAccepted = log.endsAtJournalDamage()
-                && !names.contains(JournalMark.NAME)
-                && latestMissing(claims).equals(EntryId.NONE);
-        claims.add(log.lastKnown(term));
-        EntryId lastKnown = latestMissing(claims);
-        if (isLossAccepted) {
-            log.giveUp();
-        } else {
-            log.judge(lastKnown.equals(EntryId.NONE) ? StorageVerdict.CLEAN : loss);
+        EntryId lastKnown = judgeLosses(names, term, loss);
+        if (owner != null && !isJournalMissing && ForcedRecoveryFile.givesUpAfter(disk, owner, term, lastEntry())) {
+            findings.acceptLosses();
+            lastKnown = EntryId.NONE;
         }
         if (lastKnown.equals(EntryId.NONE)) {
             log.dropStranded();
-        }
-        if (stored != null && names.contains(MissingTailFile.NAME)) {
-            noteMissingTail(lastKnown, loss);
         }
         if (findings.damage() == null) {
             log.startBehindSnapshot(snapshots.newest());
         }
         if (identity != null) {
             Map.Entry<Long, Membership> last = log.index().memberships().lastEntry();
-            membership = last == null || last.getKey() <= snapshots.newest().index()
+            membership = last == null
+                            || last.getKey() <= snapshots.newest().index()
+                            || lastEntry().equals(snapshots.newest())
                     ? snapshots.membership(identity.initialMembers())
                     : last.getValue();
             noteDecision(names, identity.owner(), state);
@@ -292,14 +293,35 @@ public final class DirectoryInspector implements Closeable {
                 findings.all());
     }
 
+    /** Returns the last entry that the log has had if it lacks some, or else {@link EntryId#NONE}. */
+    private EntryId judgeLosses(List<String> names, long term, StorageVerdict loss) throws IOException {
+        EntryId lacking = snapshots.judge(log.index(), log.start(), loss);
+        EntryId stored = readStored(names, term);
+        noteJournal(names);
+        List<EntryId> claims = new ArrayList<>(List.of(lacking, stored == null ? EntryId.NONE : stored));
+        boolean isMarkDeleted = log.endsAtJournalDamage()
+                && !names.contains(JournalMark.NAME)
+                && latestMissing(claims).equals(EntryId.NONE);
+        claims.add(log.lastKnown(term));
+        EntryId lastKnown = latestMissing(claims);
+        if (isMarkDeleted) {
+            log.giveUp();
+        } else {
+            log.judge(lastKnown.equals(EntryId.NONE) ? StorageVerdict.CLEAN : loss);
+        }
+        if (stored != null && names.contains(MissingTailFile.NAME)) {
+            noteMissingTail(lastKnown, loss);
+        }
+        StorageFinding cause = findings.firstLoss();
+        EntryId reached = isJournalMissing ? MissingTailFile.endOfTerm(term) : lastKnown;
+        if (cause != null && !reached.equals(EntryId.NONE)) {
+            lostEnd = new LostEnd(disk.locate(""), lastEntry(), reached, cause);
+        }
+        return lastKnown;
+    }
+
     private LastSync lastSync(@Nullable HardStateSlot slot) throws IOException {
-        return slot == null
-                        || acceptsLostEnd
-                        || (owner != null
-                                && ForcedRecoveryFile.isIntactAndDue(
-                                        disk, owner, slot.state().term()))
-                ? LastSync.NONE
-                : LastSync.read(disk, LastSync.NAME, JournalMark.logOf(slot.incarnation()));
+        return slot == null ? LastSync.NONE : LastSync.read(disk, LastSync.NAME, JournalMark.logOf(slot.incarnation()));
     }
 
     private EntryId latestMissing(List<EntryId> claims) {
@@ -325,8 +347,9 @@ public final class DirectoryInspector implements Closeable {
             String what = "obsolete, because the log is complete again; the next start deletes it";
             findings.note(StorageVerdict.CLEAN, name, 0, 0, what);
         } else {
-            String what = "an earlier start found damage, and entries up to " + lastKnown + " are still missing";
-            findings.refuse(loss, name, 0, 0, StorageErrors.corrupt(disk.locate(name), 0, what));
+            String last = lastKnown.index() == Long.MAX_VALUE ? "term " + lastKnown.term() : lastKnown.toString();
+            String what = "an earlier start found damage, and entries up to " + last + " are still missing";
+            findings.lose(loss, name, StorageErrors.corrupt(disk.locate(name), 0, what));
         }
     }
 
@@ -336,6 +359,7 @@ public final class DirectoryInspector implements Closeable {
             ForcedRecoveryFile decision = ForcedRecoveryFile.read(disk, names, expected);
             if (decision != null) {
                 isChosen = state != null
+                        && findings.damage() == null
                         && decision.isDue(state.term(), log.index().lastTerm());
                 String what = decision + (isChosen ? "; the next start makes the node the only voter" : "");
                 findings.note(StorageVerdict.CLEAN, name, 0, 0, what);
@@ -400,7 +424,12 @@ public final class DirectoryInspector implements Closeable {
         try {
             replay = journals.replayFor(disk, names, identity, start);
         } catch (StorageException refusal) {
-            findings.refuse("", 0, 0, refusal);
+            isJournalMissing = refusal.reason() == StorageException.Reason.CORRUPT;
+            if (isJournalMissing) {
+                findings.lose(StorageVerdict.CORRUPT, "", refusal);
+            } else {
+                findings.refuse("", 0, 0, refusal);
+            }
         }
     }
 

@@ -11,6 +11,8 @@ import io.github.reactiveraft.core.storage.internal.journal.JournalMark;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,8 +24,12 @@ final class InspectionFindings {
     private final Disk disk;
     private final List<StorageFinding> found = new ArrayList<>();
     private final List<Integer> open = new ArrayList<>();
+    private final SortedSet<Integer> losses = new TreeSet<>();
     private @Nullable StorageException refusal;
+    private @Nullable Obstacle obstacle;
     private @Nullable StorageException superseded;
+
+    private record Obstacle(StorageFinding finding, StorageException why) {}
 
     InspectionFindings(Disk disk) {
         this.disk = disk;
@@ -43,6 +49,28 @@ final class InspectionFindings {
     @Nullable
     StorageException damage() {
         return refusal;
+    }
+
+    /** The first finding that only shortens the log, or null if there is none. */
+    @Nullable
+    StorageFinding firstLoss() {
+        return losses.isEmpty() ? null : found.get(losses.first());
+    }
+
+    /** The first finding that not even a forced recovery overcomes, or null if there is none. */
+    @Nullable
+    StorageFinding obstacle() {
+        return obstacle == null ? null : obstacle.finding();
+    }
+
+    /** A forced recovery has given up the lost entries, so they no longer prevent a start. */
+    void acceptLosses() {
+        for (int number : losses) {
+            StorageFinding finding = found.get(number);
+            String more = "; the forced recovery goes on without the lost entries";
+            found.set(number, finding.judged(StorageVerdict.CLEAN, finding.what() + more));
+        }
+        refusal = obstacle == null ? null : obstacle.why();
     }
 
     /** Adds that the other members know a later copy of the data. */
@@ -80,12 +108,14 @@ final class InspectionFindings {
         String more = verdict == StorageVerdict.CLEAN ? "; nothing is lost, because later data replaces it" : "";
         found.set(number, finding.judged(verdict, finding.what() + more));
         if (!verdict.isSound()) {
+            losses.add(number);
             refusal = refusal == null ? why : refusal;
         }
     }
 
     /** The same for damage to a journal whose mark an operator has deleted. */
     void giveUp(int number) {
+        losses.add(number);
         StorageFinding finding = found.get(number);
         String more =
                 "; " + JournalMark.NAME + " was deleted, so the last replica of a group goes on without these entries";
@@ -96,7 +126,19 @@ final class InspectionFindings {
         note(new StorageFinding(verdict, file, offset, byteCount, what, 0, 0));
     }
 
+    /** Adds a finding that only shortens the log: entries are lost, but those before them can be used. */
+    void lose(StorageVerdict verdict, String file, StorageException why) {
+        lose(new StorageFinding(verdict, file, 0, 0, StorageErrors.what(why, disk.locate(file)), 0, 0), why);
+    }
+
+    void lose(StorageFinding finding, StorageException why) {
+        refusal = refusal == null ? why : refusal;
+        losses.add(found.size());
+        note(finding);
+    }
+
     void refuse(StorageFinding finding, StorageException why) {
+        obstacle = obstacle == null ? new Obstacle(finding, why) : obstacle;
         refusal = refusal == null ? why : refusal;
         note(finding);
     }

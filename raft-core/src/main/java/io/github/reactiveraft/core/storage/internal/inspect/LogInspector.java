@@ -67,6 +67,14 @@ final class LogInspector implements Closeable, LogScan.Report {
         return scan != null && scan.endsAtJournalDamage();
     }
 
+    /** Whether an entry later than this one can be read behind damage. */
+    boolean hasStrandedAfter(EntryId last) {
+        return scan != null
+                && scan.log().stranded().stream()
+                        .anyMatch(run -> run.lastIndex() > run.baseIndex()
+                                && run.lastEntry().compareTo(last) > 0);
+    }
+
     /** See {@link LogScanResult#isAlone}. */
     boolean isAlone(String owner, Membership before) {
         return scan == null

@@ -172,7 +172,7 @@ final class SnapshotInspector {
                 String what = "; the log continues from " + instead + ", and the next start puts it aside";
                 add(StorageVerdict.CLEAN, id, each.getValue(), what);
             } else {
-                add(loss, id, each.getValue(), "");
+                findings.lose(finding(loss, id, each.getValue(), ""), each.getValue());
                 lacking = id;
             }
         }
@@ -211,16 +211,20 @@ final class SnapshotInspector {
     }
 
     private void add(StorageVerdict verdict, EntryId id, StorageException why, String more) throws IOException {
-        String name = SnapshotName.of(id);
-        String path = disk.locate(name);
-        long size = findings.size(name);
-        long offset = Math.min(size, StorageErrors.offset(why, path));
-        StorageFinding finding =
-                new StorageFinding(verdict, name, offset, size - offset, StorageErrors.what(why, path) + more, 0, 0);
+        StorageFinding finding = finding(verdict, id, why, more);
         if (verdict.isSound()) {
             findings.note(finding);
         } else {
             findings.refuse(finding, why);
         }
+    }
+
+    private StorageFinding finding(StorageVerdict verdict, EntryId id, StorageException why, String more)
+            throws IOException {
+        String name = SnapshotName.of(id);
+        String path = disk.locate(name);
+        long size = findings.size(name);
+        long offset = Math.min(size, StorageErrors.offset(why, path));
+        return new StorageFinding(verdict, name, offset, size - offset, StorageErrors.what(why, path) + more, 0, 0);
     }
 }

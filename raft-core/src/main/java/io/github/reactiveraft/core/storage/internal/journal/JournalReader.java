@@ -14,6 +14,7 @@ import io.github.reactiveraft.core.storage.internal.log.EncodedFrames;
 import io.github.reactiveraft.core.storage.internal.log.Segment;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -49,9 +50,20 @@ public final class JournalReader {
         if (!(replica instanceof SystemDisk)) {
             return new JournalReader(replica, name -> false);
         }
-        Path parent = Path.of(replica.locate("..")).normalize();
+        Path parent = parentOf(replica);
         return new JournalReader(
                 Disk.in(parent.endsWith("import") ? parent.resolveSibling("groups") : parent), name -> false);
+    }
+
+    /** Whether this directory is in the {@code import} of a host, and so has been taken out of its group. */
+    public static boolean isInImport(Disk replica) {
+        return replica instanceof SystemDisk
+                && parentOf(replica).endsWith("import")
+                && Files.isDirectory(parentOf(replica).resolveSibling("groups"));
+    }
+
+    private static Path parentOf(Disk replica) {
+        return Path.of(replica.locate("..")).normalize();
     }
 
     /**

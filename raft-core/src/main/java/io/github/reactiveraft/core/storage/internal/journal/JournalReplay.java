@@ -35,7 +35,7 @@ public record JournalReplay(String segment, List<EncodedFrames> frames, SyncedEn
         return new ReplayedFile(log, name, name.equals(segment) ? frames : List.of());
     }
 
-    /** Makes the frames durable in a log whose inspection has found nothing to claim. */
+    /** Makes the frames durable in a log. Whatever its inspection has found to claim must be durable before. */
     public void writeInto(Disk log) throws IOException {
         if (!frames.isEmpty()) {
             try (ReplayedFile file = open(log, segment)) {

@@ -64,6 +64,11 @@ public final class LogIndex {
         return id.index() >= baseIndex && id.index() <= lastIndex && termAt(id.index()) == id.term();
     }
 
+    /** The last entry of the log, or that of this snapshot if the log lacks it, and so is replaced by it. */
+    public EntryId lastEntryWith(EntryId snapshot) {
+        return contains(snapshot) ? lastEntry() : snapshot;
+    }
+
     /** Replaces the log by an empty one that starts behind this entry. */
     public void startBehind(long index, long term) {
         extents.clear();

@@ -70,7 +70,9 @@ final class ForcedRecoveryWriter {
         }
         if (found.isDoubtful()) {
             throw StorageErrors.corrupt(
-                    directory, 0, "its log has lost entries since it was chosen for the cluster to go on from");
+                    directory,
+                    0,
+                    "its log has lost entries since it was chosen for the cluster to go on from: repeat the recovery");
         }
         NodeId self = NodeId.of(decision.owner().node());
         Membership named = decision.membership();

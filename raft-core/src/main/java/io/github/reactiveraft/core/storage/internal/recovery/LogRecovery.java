@@ -115,13 +115,9 @@ final class LogRecovery {
         return end;
     }
 
-    /** A forced recovery has accepted the loss of whatever follows the entry that it names. */
     private LastSync lastSync() throws IOException {
-        return ForcedRecoveryFile.isIntactAndDue(
-                        disk, files.identity().owner(), files.state().state().term())
-                ? LastSync.NONE
-                : LastSync.read(
-                        disk, LastSync.NAME, JournalMark.logOf(files.state().incarnation()));
+        return LastSync.read(
+                disk, LastSync.NAME, JournalMark.logOf(files.state().incarnation()));
     }
 
     /** See {@link LogScan#endOfEntries}; durable after {@link #run}. */
@@ -140,7 +136,7 @@ final class LogRecovery {
     }
 
     /**
-     * Determines whether the log may lack entries, and makes that durable.
+     * Determines whether the log may lack entries that no forced recovery has given up, and makes that durable.
      *
      * @throws StorageException the first damage found, if no other member can replace the entries
      */
@@ -148,7 +144,11 @@ final class LogRecovery {
         long term = files.state().state().term();
         List<EntryId> candidates = new ArrayList<>();
         candidates.add(MissingTailFile.read(disk, files.names(), term));
-        if (isLossAccepted(scan, term)) {
+        EntryId last = index.lastEntryWith(snapshot);
+        if (ForcedRecoveryFile.givesUpAfter(disk, files.identity().owner(), term, last)) {
+            return;
+        }
+        if (isLossAccepted(scan)) {
             report.givenUp(disk.locate(""), index.lastEntry());
         } else {
             candidates.add(scan.log().lastKnown(term));
@@ -171,14 +171,11 @@ final class LogRecovery {
     }
 
     /**
-     * By deleting the mark, an operator gives up what a damaged journal has lost. That counts only for the last replica
+     * By deleting the mark, an operator gives up what a damaged journal has lost. That counts only for the only voter
      * of a group: any other one can get its entries back, and must not vote without them.
      */
-    private boolean isLossAccepted(LogScan scan, long term) throws IOException {
-        return scan.endsAtJournalDamage()
-                && !files.names().contains(JournalMark.NAME)
-                && (isAlone(scan.log())
-                        || ForcedRecoveryFile.isDue(disk, files.identity().owner(), term));
+    private boolean isLossAccepted(LogScan scan) {
+        return scan.endsAtJournalDamage() && !files.names().contains(JournalMark.NAME) && isAlone(scan.log());
     }
 
     private void requireOthers(LogScanResult log) {

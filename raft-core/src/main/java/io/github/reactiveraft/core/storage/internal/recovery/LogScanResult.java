@@ -62,7 +62,7 @@ public final class LogScanResult {
     }
 
     /** All invalid entries, some of which may have been replaced since. Useful only if the log lacks entries. */
-    List<LogIndex> stranded() {
+    public List<LogIndex> stranded() {
         List<LogIndex> all = new ArrayList<>(earlierRuns);
         all.addAll(runs);
         return all;
