@@ -101,6 +101,7 @@ final class SimEventLoop extends AbstractEventExecutor implements EventLoop {
 
     @Override
     @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
     public ChannelFuture register(Channel channel, ChannelPromise promise) {
         return register(promise);
     }
