@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -30,8 +29,8 @@ class ReleasedTestsIT {
     void testsOfTheLastReleasePassUnedited() throws IOException {
         CleanupHook.delete(DIRECTORY);
         assertThat(DIRECTORY).doesNotExist();
-        ReleasedCheckout released = ReleasedCheckout.of(Release.LAST, DIRECTORY.resolve("released"));
-        List<TestClass> all = released.testClasses();
+        ReleasedSources sources = ReleasedSources.of(Release.LAST, DIRECTORY.resolve("sources"));
+        List<TestClass> all = sources.testClasses();
         assertThat(all).extracting(TestClass::name).isNotEmpty().doesNotHaveDuplicates();
         List<TestClass> selected = TestPlan.select(all, selection());
         List<ListedTest> listed =
@@ -39,12 +38,13 @@ class ReleasedTestsIT {
         List<String> modules =
                 selected.stream().map(TestClass::module).distinct().toList();
 
-        MixedCheckout mixed = MixedCheckout.build(DIRECTORY.resolve("mixed"), modules);
+        ModuleBuild released = buildOfTheRelease(modules);
+        MixedCheckout mixed = MixedCheckout.of(DIRECTORY.resolve("mixed"), modules);
         Set<String> withTests = new LinkedHashSet<>(modules);
         for (String module : modules) {
-            withTests.addAll(modulesWithFixturesFor(module, mixed));
+            withTests.addAll(released.modulesWithFixturesFor(module));
         }
-        Qualification qualification = qualify(withTests, released, mixed);
+        Qualification qualification = qualify(withTests, sources, released, mixed.build());
         mixed.addTests(Release.LAST, withTests, qualification.notCompiling().keySet());
         TestPlan plan = new TestPlan(selected, qualification, listed);
         TestVerdict verdict = new TestVerdict(plan, mixed.run(plan.toRun()));
@@ -63,48 +63,24 @@ class ReleasedTestsIT {
                 .toList();
     }
 
+    /** It has its own POMs, because the present ones may have dropped what its tests were compiled with. */
+    private static ModuleBuild buildOfTheRelease(List<String> modules) throws IOException {
+        Path root = DIRECTORY.resolve("released");
+        Release.LAST.extract(List.of(".", ":(exclude)*/src/test/*"), root);
+        return ModuleBuild.packaged(root, modules);
+    }
+
     /** Compiles the tests twice: with the release to learn what they use, and then with the present code. */
-    private static Qualification qualify(Set<String> modules, ReleasedCheckout released, MixedCheckout mixed)
+    private static Qualification qualify(
+            Set<String> modules, ReleasedSources sources, ModuleBuild released, ModuleBuild present)
             throws IOException {
-        Path releasedClasses = compileMainCode(modules, released, mixed);
-        List<TestSource> sources = new ArrayList<>();
+        List<TestSource> uses = new ArrayList<>();
         List<Complaint> complaints = new ArrayList<>();
         for (String module : modules) {
-            List<Path> present = mixed.classPathOf(module);
-            List<Path> past = new ArrayList<>(List.of(releasedClasses));
-            past.addAll(librariesIn(present, mixed));
-            TestCompiler compiler = released.compilerFor(module, modulesWithFixturesFor(module, mixed));
-            sources.addAll(compiler.sourcesWith(past));
-            complaints.addAll(compiler.complaintsWith(present));
+            TestCompiler compiler = sources.compilerFor(module, released.modulesWithFixturesFor(module));
+            uses.addAll(compiler.sourcesWith(released.classPathOf(module)));
+            complaints.addAll(compiler.complaintsWith(present.classPathOf(module)));
         }
-        return new Qualification(sources, complaints);
-    }
-
-    private static Path compileMainCode(Set<String> modules, ReleasedCheckout released, MixedCheckout mixed)
-            throws IOException {
-        Set<String> needed = new LinkedHashSet<>();
-        Set<Path> libraries = new LinkedHashSet<>();
-        // The class path of a module lacks the optional dependencies of the modules that it needs.
-        List<String> open = new ArrayList<>(modules);
-        while (!open.isEmpty()) {
-            String module = open.remove(0);
-            if (needed.add(module)) {
-                List<Path> classPath = mixed.classPathOf(module);
-                libraries.addAll(librariesIn(classPath, mixed));
-                classPath.stream().filter(mixed::isOurs).map(mixed::moduleOf).forEach(open::add);
-            }
-        }
-        return released.compile(needed, libraries);
-    }
-
-    private static List<Path> librariesIn(Collection<Path> classPath, MixedCheckout mixed) {
-        return classPath.stream().filter(entry -> !mixed.isOurs(entry)).toList();
-    }
-
-    private static List<String> modulesWithFixturesFor(String module, MixedCheckout mixed) throws IOException {
-        return mixed.classPathOf(module).stream()
-                .filter(entry -> mixed.isOurs(entry) && entry.toString().endsWith("-tests.jar"))
-                .map(mixed::moduleOf)
-                .toList();
+        return new Qualification(uses, complaints);
     }
 }
