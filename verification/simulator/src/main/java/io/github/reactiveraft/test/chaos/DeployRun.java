@@ -1,5 +1,7 @@
 package io.github.reactiveraft.test.chaos;
 
+import io.github.reactiveraft.api.internal.Limit;
+import io.github.reactiveraft.api.internal.Tuning;
 import io.github.reactiveraft.api.ApplyContext;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftLimits;
@@ -208,7 +210,8 @@ final class DeployRun {
 
         @Override
         public ServiceMessage apply(ServiceMessage command, ApplyContext<ServiceMessage> context) {
-            long first = context.index() - (commandCodec().encode(command).length - 1) / limits.entryBytes();
+            int partBytes = Math.min(limits.entryBytes(), Tuning.of(machines.world()).intOf(Limit.WRITES_PART_BYTES));
+long first = context.index() - (commandCodec().encode(command).length - 1) / partBytes;
             ServiceMessage outcome = machine.apply(command, context);
             Matcher index = INDEX.matcher(outcome.json());
             if (index.find() && outcomes.add(outcome.json()) && Long.parseLong(index.group(1)) != first) {
