@@ -2,7 +2,6 @@ package io.github.reactiveraft.api.internal;
 
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.model.Ticket;
-import reactor.core.scheduler.Scheduler;
 
 /**
  * Hears of each attempt of a command that ends with "nothing was done", before a retry hides that. A simulated
@@ -10,7 +9,7 @@ import reactor.core.scheduler.Scheduler;
  */
 public interface RefusalListener {
     /** The listener that comes with a client's scheduler. In production, it does nothing. */
-    static RefusalListener of(Scheduler timers) {
+    static RefusalListener of(Object timers) {
         return timers instanceof RefusalListener own ? own : (ticket, refusal) -> {};
     }
 

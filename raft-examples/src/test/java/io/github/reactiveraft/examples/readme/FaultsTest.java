@@ -1,9 +1,5 @@
 package io.github.reactiveraft.examples.readme;
 
-import io.github.reactiveraft.test.sim.CallTime;
-import io.github.reactiveraft.test.sim.CodeTimes;
-import java.time.Duration;
-import reactor.core.publisher.Mono;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.reactiveraft.api.RaftStatus;
@@ -12,9 +8,13 @@ import io.github.reactiveraft.test.ClusterNode;
 import io.github.reactiveraft.test.RaftCluster;
 import io.github.reactiveraft.test.RaftClusterExtension;
 import io.github.reactiveraft.test.RaftClusters;
+import io.github.reactiveraft.test.sim.CallTime;
+import io.github.reactiveraft.test.sim.CodeTimes;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
 import reactor.test.StepVerifier;
 
 /** What docs/develop/testing.md shows about breaking things. */

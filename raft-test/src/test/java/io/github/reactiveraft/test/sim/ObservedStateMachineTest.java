@@ -3,6 +3,7 @@ package io.github.reactiveraft.test.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.reactiveraft.api.Chunks;
+import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.test.Sum;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -36,7 +37,11 @@ class ObservedStateMachineTest {
     }
 
     private Flux<ByteBuffer> snapshot(Supplier<Publisher<ByteBuffer>> capture) {
-        return Flux.from(new ObservedStateMachine<>(new Captured(capture), (id, command, payload) -> {}, failures::add)
+        return Flux.from(new ObservedStateMachine<>(
+                        new Captured(capture),
+                        new CodeTimer(Simulation.ofSeed(1), NodeId.of("n1")),
+                        (id, command, payload) -> {},
+                        failures::add)
                 .snapshot());
     }
 

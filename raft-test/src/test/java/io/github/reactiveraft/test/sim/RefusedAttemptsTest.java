@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 class RefusedAttemptsTest {
     private static final Ticket TICKET = new Ticket((1L << 52) + 5, 1, 0);
-    private static final RaftException REFUSAL = new RaftException.Unavailable("A transfer is under way");
+    private final RaftException refusal = new RaftException.Unavailable("A transfer is under way");
 
     private final List<Throwable> failures = new ArrayList<>();
     private final RefusedAttempts attempts = new RefusedAttempts(failures::add);
@@ -28,7 +28,7 @@ class RefusedAttemptsTest {
     @Test
     void entryOfARefusedAttemptMustNotBeExecutedLater() {
         EntryId first = append(1);
-        attempts.onRefused(TICKET, REFUSAL);
+        attempts.onRefused(TICKET, refusal);
         append(2);
 
         group.onExecuted(first);
@@ -40,7 +40,7 @@ class RefusedAttemptsTest {
     void executedCommandMustNotBeRefused() {
         group.onExecuted(append(1));
 
-        attempts.onRefused(TICKET, REFUSAL);
+        attempts.onRefused(TICKET, refusal);
 
         assertThat(failures).hasSize(1);
     }
@@ -48,7 +48,7 @@ class RefusedAttemptsTest {
     @Test
     void entryOfALaterAttemptMayBeExecuted() {
         append(1);
-        attempts.onRefused(TICKET, REFUSAL);
+        attempts.onRefused(TICKET, refusal);
 
         group.onExecuted(append(2));
 

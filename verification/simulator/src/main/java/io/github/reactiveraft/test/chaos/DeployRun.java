@@ -1,12 +1,12 @@
 package io.github.reactiveraft.test.chaos;
 
-import io.github.reactiveraft.api.internal.Limit;
-import io.github.reactiveraft.api.internal.Tuning;
 import io.github.reactiveraft.api.ApplyContext;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftLimits;
 import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.api.StateMachine;
+import io.github.reactiveraft.api.internal.Limit;
+import io.github.reactiveraft.api.internal.Tuning;
 import io.github.reactiveraft.tables.ServiceMessage;
 import io.github.reactiveraft.test.chaos.verdict.Finding;
 import io.github.reactiveraft.test.chaos.verdict.Findings;
@@ -210,8 +210,9 @@ final class DeployRun {
 
         @Override
         public ServiceMessage apply(ServiceMessage command, ApplyContext<ServiceMessage> context) {
-            int partBytes = Math.min(limits.entryBytes(), Tuning.of(machines.world()).intOf(Limit.WRITES_PART_BYTES));
-long first = context.index() - (commandCodec().encode(command).length - 1) / partBytes;
+            int partBytes =
+                    Math.min(limits.entryBytes(), Tuning.of(machines.world()).intOf(Limit.WRITES_PART_BYTES));
+            long first = context.index() - (commandCodec().encode(command).length - 1) / partBytes;
             ServiceMessage outcome = machine.apply(command, context);
             Matcher index = INDEX.matcher(outcome.json());
             if (index.find() && outcomes.add(outcome.json()) && Long.parseLong(index.group(1)) != first) {

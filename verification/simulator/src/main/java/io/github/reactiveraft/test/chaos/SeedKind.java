@@ -12,6 +12,7 @@ import io.github.reactiveraft.test.sim.SimMachines;
 import io.github.reactiveraft.test.sim.Simulation;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -57,7 +58,8 @@ public enum SeedKind {
     /** The kind that runs if this one is asked for; never {@link #ALL} or {@link #DENSE}. */
     public SeedKind of(long seed) {
         if (this == DENSE) {
-            return values()[DENSE_NODES.ordinal() + Math.floorMod(seed, DenseRun.Subject.values().length)];
+            return List.of(DENSE_NODES, DENSE_SERVICE, DENSE_SHARDS, DENSE_RECIPES, DENSE_HOSTS)
+                    .get(Math.floorMod(seed, DenseRun.Subject.values().length));
         }
         if (this != ALL) {
             return this;
@@ -115,7 +117,7 @@ public enum SeedKind {
             }
             case MISTAKES -> withMistakes(seed, reproduction, first);
             default ->
-                dense(DenseRun.Subject.values()[of(seed).ordinal() - DENSE_NODES.ordinal()], seed, reproduction, first);
+                dense(DenseRun.Subject.valueOf(of(seed).name().replace("DENSE_", "")), seed, reproduction, first);
         };
     }
 

@@ -34,12 +34,13 @@ class HabitsTest {
     private static final Set<String> SUBSCRIBERS = Set.of("RaftLoop", "RaftServer", "HostRuntime");
 
     /**
-     * These describe a thread and not a flow: who holds it (ADR 0057), whose time it moves (ADR 0045), and which state
-     * its queries read.
+     * These describe a thread and not a flow: who holds it (ADR 0057), whose time it moves (ADR 0045), which state its
+     * queries read, and whose guarded work it runs.
      */
     private static final DescribedPredicate<JavaClass> NOT_ABOUT_A_THREAD = DescribedPredicate.describe(
             "do not describe a thread",
-            type -> !Set.of("SignalTurn", "WaitingSubscribers", "QueryRounds").contains(type.getSimpleName()));
+            type -> !Set.of("SignalTurn", "WaitingSubscribers", "QueryRounds", "GuardedWorkScope")
+                    .contains(type.getSimpleName()));
 
     @ArchTest
     static final ArchRule staticFieldsAreFinal = fields().that()

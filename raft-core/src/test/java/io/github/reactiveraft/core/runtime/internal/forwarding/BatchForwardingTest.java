@@ -8,6 +8,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.Role;
+import io.github.reactiveraft.api.internal.Limit;
+import io.github.reactiveraft.api.internal.Tuning;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.PeerMessage;
 import io.github.reactiveraft.api.model.RaftRequest.Forward;
@@ -129,7 +131,9 @@ class BatchForwardingTest {
     }
 
     private static Forwarded answer(BatchOutcome... outcomes) {
-        return ForwardedAnswers.done(ForwardedBatch.encodeOutcomes(List.of(outcomes), Integer.MAX_VALUE), 77);
+        return ForwardedAnswers.done(
+                ForwardedBatch.encodeOutcomes(List.of(outcomes), Tuning.PRODUCTION.intOf(Limit.FORWARDED_ANSWER_BYTES)),
+                77);
     }
 
     private void submit(int count) {

@@ -23,7 +23,6 @@ final class Processes {
     /** So many operations of one application are under way at most. */
     private static final int MOST_OPEN = 400;
 
-    private static final int LONGEST_BURST = 24;
     private static final Duration LOOK = Duration.ofMillis(50);
 
     private final DensePlan plan;
@@ -105,6 +104,7 @@ final class Processes {
 
     private final class Caller {
         private final String name;
+        private final int longestBurst = DensePlan.any(callers.random(), 8, 24, 100);
         private final Workload.Application application;
         private final Sinks.One<Boolean> end = Sinks.one();
         private final Set<Disposable> open = new LinkedHashSet<>();
@@ -126,7 +126,7 @@ final class Processes {
             if (!hasLoad) {
                 return callers.pause();
             }
-            int count = 1 + callers.random().nextInt(LONGEST_BURST);
+            int count = 1 + callers.random().nextInt(longestBurst);
             long meanNanos = TimeUnit.SECONDS.toNanos(count) * (plan.memberCount() + remote.size()) / plan.perSecond();
             return Mono.delay(Duration.ofNanos(callers.random().nextLong(2 * meanNanos)), callers.timers())
                     .doOnNext(due -> {

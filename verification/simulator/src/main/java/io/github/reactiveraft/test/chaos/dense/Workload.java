@@ -20,7 +20,7 @@ interface Workload {
         return GroupSpec.of(NAME, NAME).withShards(groupCount());
     }
 
-    /** @param group null on nodes */
+    /** A new state machine for a group, which is null on nodes. */
     StateMachine<?, ?, ?> machine(@Nullable GroupId group);
 
     /** Starts the application of one process, which is a member or a remote client. */

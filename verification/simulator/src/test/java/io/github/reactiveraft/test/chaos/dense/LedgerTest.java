@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class LedgerTest {
-    private static final RaftException REFUSAL = new RaftException.Unavailable("No leader");
+    private final RaftException refusal = new RaftException.Unavailable("No leader");
 
     private final Ledger ledger = new Ledger(1);
     private final Link first = Link.start(0).next(ledger.newId());
@@ -27,7 +27,7 @@ class LedgerTest {
         assertThat(Stream.of(first, first, second).map(ledger::onApplied)).containsExactly(true, false, true);
         ledger.onResult(second.id(), second, 1);
         ledger.onSeen("A read shows", first, 1);
-        ledger.onNotDone(ledger.newId(), REFUSAL);
+        ledger.onNotDone(ledger.newId(), refusal);
 
         assertThat(ledger.judgedCount()).isEqualTo(3);
     }
@@ -82,9 +82,9 @@ class LedgerTest {
     @Test
     void findsAFalseRefusalBeforeOrAfterTheCommit() {
         ledger.onApplied(first);
-        ledger.onNotDone(second.id(), REFUSAL);
+        ledger.onNotDone(second.id(), refusal);
 
-        assertFinds("No leader", () -> ledger.onNotDone(first.id(), REFUSAL));
+        assertFinds("No leader", () -> ledger.onNotDone(first.id(), refusal));
         assertFinds("No leader", () -> ledger.onApplied(second));
     }
 }
