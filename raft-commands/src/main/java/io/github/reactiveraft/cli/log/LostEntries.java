@@ -8,8 +8,10 @@ import org.jspecify.annotations.Nullable;
  * The entries that a forced recovery cannot take from a damaged log.
  *
  * @param lastIndex null if the damage hides where the log has ended
+ * @param mayHaveReplacedEarlier whether the lost part reaches into a later term, whose leader may have overwritten
+ *     entries before it
  */
-record LostEntries(long firstIndex, @Nullable Long lastIndex, String cause) {
+record LostEntries(long firstIndex, @Nullable Long lastIndex, boolean mayHaveReplacedEarlier, String cause) {
 
     static LostEntries of(LostEnd lost) {
         long first = lost.lastEntry().index() + 1;
@@ -18,6 +20,7 @@ record LostEntries(long firstIndex, @Nullable Long lastIndex, String cause) {
         return new LostEntries(
                 first,
                 last == Long.MAX_VALUE || last < first ? null : last,
+                lost.lastKnown().term() > lost.lastEntry().term(),
                 (cause.file().isEmpty() ? "the directory " : cause.file() + ": ") + cause.what());
     }
 
@@ -26,6 +29,10 @@ record LostEntries(long firstIndex, @Nullable Long lastIndex, String cause) {
         return (lastIndex == null
                         ? "It lacks any entries that it had from " + firstIndex + " on"
                         : "It lacks the entries " + firstIndex + " to " + lastIndex)
-                + " (" + cause + ").";
+                + " (" + cause + ")."
+                + (mayHaveReplacedEarlier
+                        ? " A later leader may also have overwritten the last entries before those. Then the acknowledged"
+                                + " commands in their places are lost too, and the overwritten ones will be executed."
+                        : "");
     }
 }

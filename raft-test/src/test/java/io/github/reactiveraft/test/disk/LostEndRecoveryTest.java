@@ -19,6 +19,7 @@ import io.github.reactiveraft.core.storage.RaftStorage;
 import io.github.reactiveraft.core.storage.StorageVerdict;
 import io.github.reactiveraft.core.storage.internal.file.AtomicFile;
 import io.github.reactiveraft.core.storage.internal.file.ForcedRecoveryFile;
+import io.github.reactiveraft.core.storage.internal.file.LastSync;
 import io.github.reactiveraft.core.storage.internal.log.Segment;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -113,6 +114,21 @@ class LostEndRecoveryTest {
 
         assertThatThrownBy(this::start).isInstanceOf(StorageException.class);
 
+        assertThat(assertRecovers()).isEqualTo(ENTRY_COUNT - 5);
+    }
+
+    @Test
+    void decisionProvesLaterDamageInADirectoryWithoutARecordOfTheLastSync() throws IOException {
+        suffer(Damage.ZEROED_END, false);
+        disk.delete(LastSync.NAME);
+        left().unsafeRecover();
+        zeroFrom(lastSegment(), positionOf(lastSegment(), ENTRY_COUNT - 4));
+
+        assertThatThrownBy(this::start).hasMessageContaining("repeat the recovery");
+        assertThat(left().lostEnds())
+                .singleElement()
+                .extracting(lost -> lost.lastKnown().index())
+                .isEqualTo(ENTRY_COUNT - 2L);
         assertThat(assertRecovers()).isEqualTo(ENTRY_COUNT - 5);
     }
 

@@ -82,6 +82,21 @@ public record ForcedRecoveryFile(
         }
     }
 
+    /**
+     * The entry that a decision which is still due names, if the log no longer reaches it; else {@link EntryId#NONE}.
+     */
+    public static EntryId lostSinceDecision(Disk disk, FileOwner owner, long nodeTerm, EntryId last)
+            throws IOException {
+        try {
+            ForcedRecoveryFile decision = read(disk, disk.list(""), owner);
+            return decision != null && decision.isDue(nodeTerm, last.term()) && last.index() < decision.last.index()
+                    ? decision.last
+                    : EntryId.NONE;
+        } catch (StorageException reportedElsewhere) {
+            return EntryId.NONE;
+        }
+    }
+
     /** Replaces any earlier file, durably. */
     public void create(Disk disk) throws IOException {
         ByteBuffer buffer = ChecksummedBlock.start(MAX_BYTES);

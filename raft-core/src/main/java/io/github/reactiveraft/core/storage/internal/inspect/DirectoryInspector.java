@@ -303,6 +303,7 @@ public final class DirectoryInspector implements Closeable {
                 && !names.contains(JournalMark.NAME)
                 && latestMissing(claims).equals(EntryId.NONE);
         claims.add(log.lastKnown(term));
+        claims.add(judgeDecision(term, loss));
         EntryId lastKnown = latestMissing(claims);
         if (isMarkDeleted) {
             log.giveUp();
@@ -318,6 +319,20 @@ public final class DirectoryInspector implements Closeable {
             lostEnd = new LostEnd(disk.locate(""), lastEntry(), reached, cause);
         }
         return lastKnown;
+    }
+
+    /** A decision that is not carried out yet proves how far the log has reached. Returns that entry if it is lost. */
+    private EntryId judgeDecision(long term, StorageVerdict loss) throws IOException {
+        EntryId named =
+                owner == null ? EntryId.NONE : ForcedRecoveryFile.lostSinceDecision(disk, owner, term, lastEntry());
+        if (!named.equals(EntryId.NONE)) {
+            String what = "the log has lost entries up to " + named + " since it was chosen for a forced recovery";
+            findings.lose(
+                    loss,
+                    ForcedRecoveryFile.NAME,
+                    StorageErrors.corrupt(disk.locate(ForcedRecoveryFile.NAME), 0, what));
+        }
+        return named;
     }
 
     private LastSync lastSync(@Nullable HardStateSlot slot) throws IOException {

@@ -68,7 +68,7 @@ final class ForcedRecoveryWriter {
             LOG.info("In {}, there is a record: {}", directory, decision);
             return found;
         }
-        if (found.isDoubtful()) {
+        if (found.isDoubtful() || found.lastIndex() < decision.last().index()) {
             throw StorageErrors.corrupt(
                     directory,
                     0,
