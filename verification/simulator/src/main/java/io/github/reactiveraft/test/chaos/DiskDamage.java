@@ -1,7 +1,10 @@
 package io.github.reactiveraft.test.chaos;
 
+import io.github.reactiveraft.core.storage.DiskFile;
 import io.github.reactiveraft.test.disk.CrashDisk;
 import io.github.reactiveraft.test.sim.Fault;
+import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -118,6 +121,20 @@ final class DiskDamage {
 
     static int sectorCount(CrashDisk disk, String file) {
         return Math.toIntExact((disk.size(file) + CrashDisk.SECTOR_BYTES - 1) / CrashDisk.SECTOR_BYTES);
+    }
+
+    /** Whether a log file consists of a single sector, which is bad. Its reads use up a fault that waits for one. */
+    static boolean hasUnreadableSegment(CrashDisk disk) {
+        for (String segment : segments(disk)) {
+            try (DiskFile file = disk.open(segment, false)) {
+                if (sectorCount(disk, segment) == 1) {
+                    file.read(0, ByteBuffer.allocate(1));
+                }
+            } catch (IOException badSector) {
+                return true;
+            }
+        }
+        return false;
     }
 
     static List<String> segments(CrashDisk disk) {

@@ -23,6 +23,7 @@ import io.github.reactiveraft.test.chaos.serving.ServingCheck;
 import io.github.reactiveraft.test.chaos.serving.ServingGroup;
 import io.github.reactiveraft.test.chaos.verdict.Finding;
 import io.github.reactiveraft.test.chaos.verdict.Findings;
+import io.github.reactiveraft.test.chaos.verdict.KnownLimit;
 import io.github.reactiveraft.test.chaos.verdict.Verdicts;
 import io.github.reactiveraft.test.sim.SimHost;
 import io.github.reactiveraft.test.sim.SimHosts;
@@ -143,7 +144,7 @@ final class HostChaosRun {
     }
 
     private void converge() {
-        await("The hosts do not converge", RECOVERY, () -> {
+        await(this::notConverged, "The hosts do not converge", RECOVERY, () -> {
             operator.workloads.forEach(GroupWorkload::stop);
             operator.restartFailed();
             cluster.hosts().forEach(HostChaosRun::removeOrphanedJournal);
@@ -164,6 +165,15 @@ final class HostChaosRun {
             awake.forEach(id -> steps.put(id, cluster.group(id).stepCount()));
             return Stream.concat(awake.stream(), unsettled());
         });
+    }
+
+    private Finding notConverged(String what) {
+        boolean hasUnreadableFile = cluster.hosts().stream()
+                .flatMap(host -> machines.logs(host).values().stream())
+                .anyMatch(log -> DiskDamage.hasUnreadableSegment(log.disk()));
+        return hasUnreadableFile
+                ? Finding.progress(what).expectedAs(KnownLimit.WHOLE_FILE_UNREADABLE)
+                : Finding.progress(what);
     }
 
     /** The faults hit idle groups, so only the hosts can notice them. A group without a majority must harm no other. */

@@ -16,6 +16,7 @@ import java.util.random.RandomGenerator;
 
 /** Strikes hosts with the faults of a plan. Lost disks and old copies are among the {@link HostMistakes}. */
 final class HostNemesis {
+    private static final long TAIL_DAMAGE_MILLIS = 4_000;
     private static final int FILE_WORK_LOOK_COUNT = 300;
 
     private final HostMachines machines;
@@ -49,6 +50,10 @@ final class HostNemesis {
                     2 * plan.faultInterval().toMillis(),
                     () -> strike(machines.any(choices), machines.any(cluster.hosts())));
         }
+        if (plan.has(Fault.ROT_ENTRY)) {
+            // As one of many faults, it would seldom meet a journal that is in use.
+            machines.repeat(TAIL_DAMAGE_MILLIS, () -> machines.victim.ifPresent(tails::strike));
+        }
     }
 
     /** Stops, and repairs all hosts but one or two, among which is the one that loses data. Returns the others. */
@@ -81,9 +86,7 @@ final class HostNemesis {
                 processes.strike(fault, host.id());
             case DISK_FULL -> fill(host);
             case READ_ERROR, SYNC_ERROR -> failOnce(fault, host);
-            case ROT_ENTRY ->
-                machines.victim.ifPresent(random.nextBoolean() ? tails::strike : victim -> damage(fault, victim));
-            case ROT_STATE, ROT_HEADER, ROT_SNAPSHOT, STALE_READ, MISDIRECTED_READ ->
+            case ROT_ENTRY, ROT_STATE, ROT_HEADER, ROT_SNAPSHOT, STALE_READ, MISDIRECTED_READ ->
                 machines.victim.ifPresent(victim -> damage(fault, victim));
             default ->
                 links.strike(

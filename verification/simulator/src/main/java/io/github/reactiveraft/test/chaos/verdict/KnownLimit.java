@@ -47,6 +47,11 @@ public enum KnownLimit {
             + " is. If that is lower, the result is lost each time, and the consumer stands still without a warning. It"
             + " should get fewer events."),
 
+    /** The condition: hosts do not converge, and a replica has a log file of which no sector can be read. */
+    WHOLE_FILE_UNREADABLE(
+            "A file of which nothing can be read is taken for a failed device, whose data may be back later."
+                    + " So its replica does not start, and says so, even if the file has only one sector."),
+
     /** The condition: there are two members, one cannot open connections, and the one problem names the other. */
     EITHER_END_OF_TWO("With only two members, nothing tells at which end their connection is broken, so the report may"
             + " name the other one.");
