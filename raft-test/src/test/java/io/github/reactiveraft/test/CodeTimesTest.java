@@ -3,6 +3,7 @@ package io.github.reactiveraft.test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.reactiveraft.api.ApplyContext;
 import io.github.reactiveraft.tables.Command;
 import io.github.reactiveraft.tables.DurableConsumer;
 import io.github.reactiveraft.tables.HandlerException;
@@ -17,9 +18,12 @@ import io.github.reactiveraft.test.sim.CodeTimes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import reactor.core.Disposable;
@@ -167,6 +171,67 @@ class CodeTimesTest {
                         cluster,
                         cluster.drive(Flux.range(0, 5).flatMap(each -> call).then())))
                 .isEqualTo(Duration.ofSeconds(3));
+    }
+
+    @Test
+    void skipCountsForTheCallsInAPool() {
+        var cluster = RaftCluster.simulated(Sum::new);
+        List<Duration> ends = new ArrayList<>();
+        cluster.pool(1).schedule(() -> {
+            cluster.spend(Duration.ofHours(1));
+            ends.add(cluster.elapsed());
+        });
+
+        cluster.skip(Duration.ofHours(2));
+
+        assertThat(ends).containsExactly(Duration.ofHours(1));
+    }
+
+    @Test
+    @Tag("slow")
+    void callThatReallyBlocksFailsTheRunAndShowsWhere() {
+        var cluster = RaftCluster.simulated(Sum::new);
+        cluster.pool(1).schedule(() -> Mono.never().block());
+
+        assertThatThrownBy(() -> cluster.advance(Duration.ofSeconds(1)))
+                .hasMessageContaining("cannot block() on the cluster")
+                .rootCause()
+                .hasStackTraceContaining("callThatReallyBlocks");
+    }
+
+    @Test
+    void ownChecksOfTheTestKitSpendNoTime() {
+        AtomicReference<SimulatedCluster> made = new AtomicReference<>();
+        Service service = Service.named("slow")
+                .table(COUNTS)
+                .command(Count.class, (count, tx) -> {
+                    Objects.requireNonNull(made.get()).spend(Duration.ofMillis(200));
+                    return tx.put(COUNTS, count.key(), 1L);
+                })
+                .build();
+        var cluster = RaftCluster.simulated(service::machine, spec -> spec.codeTimes(CodeTimes.none()));
+        made.set(cluster);
+        cluster.advance(Duration.ofSeconds(3));
+
+        assertThat(timeOf(cluster, ServiceClusters.client(cluster, "c1").submit(new Count(1))))
+                .isBetween(Duration.ofMillis(200), Duration.ofMillis(250));
+    }
+
+    @Test
+    void stateMachineMaySpendTimeAlthoughItsCommandsAreReplayed() {
+        AtomicReference<SimulatedCluster> made = new AtomicReference<>();
+        var cluster = RaftCluster.simulated(() -> new Sum() {
+            @Override
+            public Long apply(Long amount, ApplyContext<Long> context) {
+                Objects.requireNonNull(made.get()).spend(Duration.ofMillis(100));
+                return super.apply(amount, context);
+            }
+        });
+        made.set(cluster);
+        StepVerifier.create(cluster.awaitConverged()).verifyComplete();
+
+        assertThat(timeOf(cluster, cluster.submit(5L))).isBetween(Duration.ofMillis(100), Duration.ofMillis(150));
+        cluster.check();
     }
 
     @Test

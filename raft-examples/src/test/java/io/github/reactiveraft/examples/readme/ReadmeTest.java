@@ -73,6 +73,7 @@ class ReadmeTest {
                         "test",
                         "contract",
                         "full-disk",
+                        "code-times",
                         "linearizability",
                         "watch",
                         "drive",

@@ -33,6 +33,7 @@ public final class ComparedMachine<C, Q, R> extends ForwardingMachine<C, Q, R>
     static final String CHANGE = "a change told by ";
 
     private final ReplicaComparison<C, Q, R> comparison;
+    private final CodeClock clock;
     private final StateMachine<C, Q, R> machine;
     private final @Nullable BlockingStateMachine<C, Q, R> blocking;
     private final List<Given<R>> given = new ArrayList<>();
@@ -45,9 +46,14 @@ public final class ComparedMachine<C, Q, R> extends ForwardingMachine<C, Q, R>
     private record Given<R>(Output output, @Nullable R value) {}
 
     ComparedMachine(
-            ReplicaComparison<C, Q, R> comparison, String name, StateMachine<C, Q, R> machine, ComparisonPoint start) {
+            ReplicaComparison<C, Q, R> comparison,
+            String name,
+            StateMachine<C, Q, R> machine,
+            ComparisonPoint start,
+            CodeClock clock) {
         super(machine);
         this.comparison = comparison;
+        this.clock = clock;
         this.machine = machine;
         this.source = new Source(name, 0);
         this.point = start;
@@ -79,7 +85,7 @@ public final class ComparedMachine<C, Q, R> extends ForwardingMachine<C, Q, R>
     public void onRestored(long index) {
         source = new Source(source.name(), index);
         point = comparison.pointUpTo(index);
-        comparison.onArrived(this);
+        clock.untimed(() -> comparison.onArrived(this));
     }
 
     /** The store of a {@link FileStateMachine} was opened. */
@@ -116,7 +122,8 @@ public final class ComparedMachine<C, Q, R> extends ForwardingMachine<C, Q, R>
         point = next;
         give(next.name(RESULT), result);
         emitting.changes.forEach(change -> give(next.name(CHANGE), change));
-        comparison.onApplied(this, given.stream().map(Given::output).toList());
+        clock.untimed(() ->
+                comparison.onApplied(this, given.stream().map(Given::output).toList()));
         return result;
     }
 
@@ -149,7 +156,7 @@ public final class ComparedMachine<C, Q, R> extends ForwardingMachine<C, Q, R>
             blocking.endBatch();
             isHidden = false;
             if (!hasLeft) {
-                comparison.onBatchEnded(this);
+                clock.untimed(() -> comparison.onBatchEnded(this));
             }
         }
     }
@@ -190,15 +197,17 @@ public final class ComparedMachine<C, Q, R> extends ForwardingMachine<C, Q, R>
     private void onAnswered(Q query, Output answer) {
         Output encoded = Output.of("", machine.queryCodec(), query);
         if (Difference.between(query, encoded.value()).isEmpty()) {
-            comparison.onAnswered(this, encoded.encoded(), answer);
+            clock.untimed(() -> comparison.onAnswered(this, encoded.encoded(), answer));
         }
     }
 
     @Override
     public long digest() {
         long digest = machine.digest();
-        if (point != null && !hasLeft) {
-            comparison.compare(this, new StateProbe.Digest(), StateProbe.Digest.said(digest, point));
+        ComparisonPoint here = point;
+        if (here != null && !hasLeft) {
+            clock.untimed(
+                    () -> comparison.compare(this, new StateProbe.Digest(), StateProbe.Digest.said(digest, here)));
         }
         return digest;
     }

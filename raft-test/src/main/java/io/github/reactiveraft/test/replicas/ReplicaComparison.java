@@ -98,12 +98,12 @@ public final class ReplicaComparison<C, Q, R> {
 
     /** Adds a replica that has applied nothing yet. Its node must use the returned state machine. */
     public ComparedMachine<C, Q, R> join(String name, StateMachine<C, Q, R> machine) {
-        return join(name, machine, handler -> {});
+        return join(name, machine, new CodeClock() {});
     }
 
-    /** The same, with a listener that gets the name of each handler of a service before it runs. */
-    public ComparedMachine<C, Q, R> join(String name, StateMachine<C, Q, R> machine, Consumer<String> beforeHandler) {
-        ComparedMachine<C, Q, R> joining = new ComparedMachine<>(this, name, machine, points.get(0));
+    /** The same for a replica whose code takes time. */
+    public ComparedMachine<C, Q, R> join(String name, StateMachine<C, Q, R> machine, CodeClock clock) {
+        ComparedMachine<C, Q, R> joining = new ComparedMachine<>(this, name, machine, points.get(0), clock);
         standing.add(joining);
         execution = machine.leaderExecution().orElse(execution);
         hasFiles |= machine instanceof FileStateMachine;
@@ -116,9 +116,9 @@ public final class ReplicaComparison<C, Q, R> {
             boolean isChecked = machine instanceof ServiceMachine;
             service.inspectWith((handler, source, call, transactions) -> {
                 if (isChecked) {
-                    handlers.inspect(handler, source, call, transactions);
+                    clock.untimed(() -> handlers.inspect(handler, source, call, transactions));
                 }
-                beforeHandler.accept(handler);
+                clock.beforeHandler(handler);
             });
         }
         return joining;

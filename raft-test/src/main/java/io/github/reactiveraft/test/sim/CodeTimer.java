@@ -1,10 +1,11 @@
 package io.github.reactiveraft.test.sim;
 
 import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.test.replicas.CodeClock;
 import java.util.random.RandomGenerator;
 
 /** Lets the calls to the state machines of one machine take their {@link CodeTimes}, in all its processes. */
-final class CodeTimer {
+final class CodeTimer implements CodeClock {
     private final Simulation simulation;
     private final RandomGenerator random;
     private CodeTimes times = CodeTimes.none();
@@ -31,10 +32,16 @@ final class CodeTimer {
     }
 
     /** Outside the pool, a handler is part of an {@code apply} or a {@code query}, or is tried by the test kit. */
-    void onHandler(String name) {
+    @Override
+    public void beforeHandler(String name) {
         if (simulation.poolThreads().isCurrent()) {
             spend(name.startsWith("query ") ? times.queries : times.handlers);
         }
+    }
+
+    @Override
+    public void untimed(Runnable check) {
+        simulation.untimed(check);
     }
 
     private void spend(CallTime time) {

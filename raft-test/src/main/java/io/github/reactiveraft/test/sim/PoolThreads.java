@@ -22,9 +22,10 @@ import reactor.core.scheduler.Scheduler;
  */
 final class PoolThreads {
     private static final long IDLE_SECONDS = 1;
+    private static final int LONGEST_BLOCK_SECONDS = 5;
 
     private final Supplier<Scheduler> pauses;
-    private final Semaphore simulationsTurn = new Semaphore(0);
+
     private final Set<Task> begun = new LinkedHashSet<>();
     private final Executor threads = new ThreadPoolExecutor(
             0, Integer.MAX_VALUE, IDLE_SECONDS, TimeUnit.SECONDS, new SynchronousQueue<>(), work -> {
@@ -59,7 +60,7 @@ final class PoolThreads {
         Task task = Objects.requireNonNull(current);
         if (!task.isAbandoned) {
             task.waitNanos = nanos;
-            simulationsTurn.release();
+            task.simulationsTurn.release();
             task.turn.acquireUninterruptibly();
         }
         if (task.isAbandoned) {
@@ -82,6 +83,7 @@ final class PoolThreads {
         private final TaskScope scope;
         private final Runnable action;
         private final Semaphore turn = new Semaphore(0);
+        private final Semaphore simulationsTurn = new Semaphore(0);
         private volatile @Nullable Thread thread;
         private long waitNanos;
         private boolean isAbandoned;
@@ -101,8 +103,11 @@ final class PoolThreads {
             } else {
                 turn.release();
             }
-            simulationsTurn.acquireUninterruptibly();
-            current = null;
+            try {
+                awaitTurn();
+            } finally {
+                current = null;
+            }
             if (waitNanos == 0) {
                 begun.remove(this);
             }
@@ -110,6 +115,37 @@ final class PoolThreads {
                 throw new IllegalStateException("A task of a pool has failed: " + thrown, thrown);
             }
             return waitNanos;
+        }
+
+        /** A task that waits for another thread would wait for ever, because no other one runs. */
+        private void awaitTurn() {
+            try {
+                int blockedSeconds = 0;
+                while (!simulationsTurn.tryAcquire(1, TimeUnit.SECONDS)) {
+                    Thread own = thread;
+                    blockedSeconds = own == null || own.getState() == Thread.State.RUNNABLE ? 0 : blockedSeconds + 1;
+                    if (own != null && blockedSeconds == LONGEST_BLOCK_SECONDS) {
+                        throw giveUp(own);
+                    }
+                }
+            } catch (InterruptedException interrupted) {
+                begun.remove(this);
+                Thread.currentThread().interrupt();
+                throw new IllegalStateException("Interrupted while a task of a simulated pool ran", interrupted);
+            }
+        }
+
+        private IllegalStateException giveUp(Thread own) {
+            Throwable place = new IllegalStateException("This is where it waits");
+            place.setStackTrace(own.getStackTrace());
+            begun.remove(this);
+            current = null;
+            own.interrupt();
+            return new IllegalStateException(
+                    "A call in a simulated pool has really waited for " + LONGEST_BLOCK_SECONDS
+                            + " s, while virtual time stood still."
+                            + " Such a call cannot block() on the cluster, sleep, or wait for a lock that another call holds while it spends time",
+                    place);
         }
 
         private void run() {

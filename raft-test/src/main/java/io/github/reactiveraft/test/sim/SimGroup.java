@@ -137,8 +137,7 @@ public final class SimGroup {
         if (isImported) {
             comparison.beginWithBackup();
         }
-        ComparedMachine<C, Q, R> compared =
-                ((ReplicaComparison<C, Q, R>) comparison).join("on " + node, own, code::onHandler);
+        ComparedMachine<C, Q, R> compared = ((ReplicaComparison<C, Q, R>) comparison).join("on " + node, own, code);
         onEnded(node);
         replicas.put(node, compared);
         if (checks.isLost(node)) {

@@ -48,8 +48,12 @@ public abstract class SimMachines {
      */
     public void compareReplicas() {
         if (simulation().failure().isEmpty()) {
-            simulation().quietly(this::compareGroups);
+            check(this::compareGroups);
         }
+    }
+
+    private void check(Runnable withUsersCode) {
+        simulation().quietly(() -> simulation().untimed(withUsersCode));
     }
 
     abstract void compareGroups();
@@ -61,9 +65,8 @@ public abstract class SimMachines {
      */
     public Optional<String> findWrongSnapshot(boolean isStrict) {
         List<String> found = new ArrayList<>();
-        simulation()
-                .quietly(() -> applicationGroups()
-                        .forEach(group -> group.wrongSnapshot(isStrict).ifPresent(found::add)));
+        check(() -> applicationGroups()
+                .forEach(group -> group.wrongSnapshot(isStrict).ifPresent(found::add)));
         return found.stream().findFirst();
     }
 

@@ -44,6 +44,7 @@ public final class Simulation {
     private final RefusedAttempts refusedAttempts = new RefusedAttempts(this::fail);
     private Tuning tuning = Tuning.PRODUCTION;
     private boolean hasPools;
+    private boolean isUntimed;
     private TaskScope running = world;
     private long now;
 
@@ -259,7 +260,7 @@ public final class Simulation {
      */
     public void spend(Duration time) {
         requireOwner();
-        if (!isRunning && !poolThreads.isCurrent()) {
+        if (!isRunning && !isUntimed && !poolThreads.isCurrent()) {
             throw new IllegalStateException(
                     "Only code that the simulation runs can spend time; a test calls advance(..)");
         }
@@ -268,7 +269,21 @@ public final class Simulation {
         }
     }
 
+    /** Runs users' code for a check of the test kit, in which it spends no time. */
+    void untimed(Runnable check) {
+        boolean before = isUntimed;
+        isUntimed = true;
+        try {
+            check.run();
+        } finally {
+            isUntimed = before;
+        }
+    }
+
     void spend(long nanos) {
+        if (isUntimed) {
+            return;
+        }
         if (poolThreads.isCurrent()) {
             poolThreads.await(nanos);
         } else {
@@ -289,6 +304,8 @@ public final class Simulation {
         if (threadCount < 1) {
             throw new IllegalArgumentException("A pool takes 1 or more threads, but should have " + threadCount);
         }
+        // Like the test's own delays, its waits count the time that is skipped.
+        testQueues.add(queueCount);
         return Schedulers.fromExecutor(new SimPool(this, SchedulerHost.of(world), newQueue(), threadCount, true));
     }
 
