@@ -14,6 +14,7 @@ import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import org.reactivestreams.Publisher;
 import reactor.core.Disposable;
+import reactor.core.Disposables;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
@@ -38,6 +39,7 @@ final class LimitsRun {
     private final SimCluster<ServiceMessage, ServiceMessage, ServiceMessage> cluster;
     private final Machines machines;
     private final OrderClients clients;
+    private final Disposable.Swap workers = Disposables.swap();
 
     private Release deployed = Release.FIRST;
     private boolean isMigrated;
@@ -57,14 +59,17 @@ final class LimitsRun {
     }
 
     ChaosReport run() {
-        return ChaosRun.report(plan, reproduction, cluster, machines, this::act, clients::operationCount);
+        ChaosReport report = ChaosRun.report(plan, reproduction, cluster, machines, this::act, clients::operationCount);
+        // A worker that runs is known to a static hook of Reactor, which would keep the whole run.
+        workers.dispose();
+        return report;
     }
 
     private void act() {
         Nemesis nemesis = new Nemesis(plan, cluster, machines);
         nemesis.start();
         cluster.startAll();
-        start(clients.work());
+        workers.update(start(clients.work()));
         Disposable load = start(Flux.merge(
                 clients.load(),
                 Flux.interval(Duration.ofSeconds(1), machines.world()).flatMap(second -> operate())));

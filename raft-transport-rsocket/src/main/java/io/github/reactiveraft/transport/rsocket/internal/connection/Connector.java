@@ -52,8 +52,10 @@ public record Connector(
         HostResolver names = new HostResolver();
         TcpClient tcp = customizer
                 .apply(TcpClient.newConnection()
-                        .runOn(loops.resources())
+                        // First, or runOn() would make a DNS resolver, which Reactor Netty keeps for ever with its
+                        // loops.
                         .resolver(names)
+                        .runOn(loops.resources())
                         .remoteAddress(endpoint::address)
                         .option(ChannelOption.ALLOCATOR, WireFormat.BUFFERS)
                         .option(ChannelOption.TCP_NODELAY, true))

@@ -96,7 +96,9 @@ public final class DenseRun {
 
     /** Runs the seed on this thread. */
     public Verdicts run() {
-        return findings.judge(reproduction, this::act);
+        Verdicts verdicts = findings.judge(reproduction, this::act);
+        processes.endAll();
+        return verdicts;
     }
 
     private void act() {

@@ -68,6 +68,11 @@ final class Processes {
         Optional.ofNullable(members.remove(member)).ifPresent(process -> process.end.tryEmitValue(true));
     }
 
+    /** Ends all applications, because a worker that runs is known to a static hook of Reactor. */
+    void endAll() {
+        all().forEach(process -> process.end.tryEmitValue(true));
+    }
+
     void load(boolean isOn) {
         hasLoad = isOn;
     }
