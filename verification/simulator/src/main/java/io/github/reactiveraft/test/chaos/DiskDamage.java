@@ -33,6 +33,12 @@ final class DiskDamage {
 
     /** Returns false if the disk has no file for this fault. */
     boolean inflict(Fault fault, CrashDisk disk, Runnable onMisread) {
+        if (fault != Fault.ROT_STATE
+                && fault != Fault.ROT_SNAPSHOT
+                && segments(disk).stream().anyMatch(segment -> disk.size(segment) == 0)) {
+            // Damage to the end of the log has emptied a file, so no place can be drawn in it.
+            return false;
+        }
         return switch (fault) {
             case ROT_STATE -> rotState(disk);
             case ROT_ENTRY -> rotEntry(disk);
