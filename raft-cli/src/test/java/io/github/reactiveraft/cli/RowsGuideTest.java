@@ -94,6 +94,8 @@ class RowsGuideTest extends HostFixture {
                 .map(ServiceMessage::json)
                 .collectList();
         raft("service --group copy --timeout 60s").done();
+        // Until then, the status would rightly name the replicas that catch up after the restart.
+        first().admin().awaitBalance().blockLast(LIMIT);
 
         assertThat(claims.block(LIMIT)).containsOnly("{\"result\":null}");
         assertThat(raft("status").err())
