@@ -15,7 +15,6 @@ import io.github.reactiveraft.tables.internal.store.SortedRows;
 import io.github.reactiveraft.tables.internal.store.StoredRow;
 import java.util.Arrays;
 import java.util.Iterator;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Removes the rows that have expired, and runs the timers that are due, on the leader. */
@@ -205,7 +204,9 @@ final class Timers {
     /** Makes a waiting timer due at once, or cancels it. It does nothing if a handler has replaced the timer. */
     void endWait(BuiltIn.Failed failed, boolean runs) {
         String timer = (String) NAMES.decode(failed.key());
-        if (draft.get(OwnTables.TIMERS, timer).equals(Optional.of(failed.work()))) {
+        // A timer that is due behind others counts as expired, so a view would not show it.
+        StoredRow row = state.data(OwnTables.TIMERS.name()).get(failed.key());
+        if (row != null && commandOf(row).equals(failed.work())) {
             draft.remove(OwnTables.TIMERS, timer);
             if (runs) {
                 draft.put(OwnTables.TIMERS, timer, failed.work(), draft.time() + 1);
