@@ -13,23 +13,51 @@ import reactor.core.scheduler.Scheduler;
 import reactor.util.retry.Retry;
 
 /** What the callers of all workloads have in common: their timers, their randomness, and their impatience. */
-record Callers(Simulation simulation, Scheduler timers, RandomGenerator random) {
+final class Callers {
     private static final Duration PAUSE = Duration.ofMillis(100);
 
+    private final Simulation simulation;
+    private final RandomGenerator random;
+    private boolean hasLoad;
+
     Callers(Simulation simulation) {
-        this(simulation, simulation.scheduler(), simulation.random("callers"));
+        this.simulation = simulation;
+        this.random = simulation.random("callers");
+    }
+
+    Simulation simulation() {
+        return simulation;
+    }
+
+    Scheduler timers() {
+        return simulation.scheduler();
+    }
+
+    RandomGenerator random() {
+        return random;
+    }
+
+    void load(boolean isOn) {
+        hasLoad = isOn;
+    }
+
+    boolean hasLoad() {
+        return hasLoad;
     }
 
     boolean oneIn(int count) {
         return random.nextInt(count) == 0;
     }
 
-    /** Some callers give up early and subscribe again, a few times. The result is empty if they give up for good. */
+    /**
+     * Under load, some callers give up early and subscribe again, a few times. The result is empty if they give up for
+     * good. The probes before and after the load wait for their answers.
+     */
     <T> Mono<T> impatiently(Mono<T> call) {
-        if (!oneIn(8)) {
+        if (!hasLoad || !oneIn(8)) {
             return call;
         }
-        return call.timeout(Duration.ofMillis(DensePlan.any(random, 1, 20, 200, 2_000)), timers)
+        return call.timeout(Duration.ofMillis(DensePlan.any(random, 1, 20, 200, 2_000)), timers())
                 .retryWhen(Retry.max(random.nextInt(4))
                         .filter(failure -> failure instanceof TimeoutException || isDefinite(failure))
                         .onRetryExhaustedThrow((spec, signal) -> signal.failure()))
@@ -56,7 +84,7 @@ record Callers(Simulation simulation, Scheduler timers, RandomGenerator random) 
     }
 
     Mono<Long> pause() {
-        return Mono.delay(PAUSE, timers);
+        return Mono.delay(PAUSE, timers());
     }
 
     /** A length: mostly small, and now and then nearly as large as the smallest limit of entries. */

@@ -1,5 +1,7 @@
 package io.github.reactiveraft.test.chaos.dense;
 
+import java.util.Collections;
+import java.util.List;
 import io.github.reactiveraft.api.RaftLimits;
 import io.github.reactiveraft.api.RaftTiming;
 import io.github.reactiveraft.api.SessionPolicy;
@@ -45,6 +47,8 @@ public record DensePlan(
         int perSecond = any(random, 300, 600, 1_200);
         Duration heartbeat = Duration.ofMillis(any(random, 40, 100, 100, 100, 250));
         RaftTiming timing = new RaftTiming(heartbeat, heartbeat.multipliedBy(5), heartbeat.multipliedBy(10));
+        // A session must outlast the round trips from its opening to its first command.
+        Duration shortSession = Collections.max(List.of(Duration.ofSeconds(1), timing.electionTimeoutMax()));
         return new DensePlan(
                 seed,
                 any(random, 3, 3, 3, 5),
@@ -60,8 +64,7 @@ public record DensePlan(
                 SessionPolicy.defaults()
                         .withRequestTimeout(Duration.ofMillis(any(random, 200, 2_000, 10_000)))
                         .withTimeout(any(
-                                random,
-                                Duration.ofSeconds(1),
+                                random, shortSession,
                                 SessionPolicy.defaults().timeout(),
                                 SessionPolicy.defaults().timeout())),
                 new SnapshotPolicy(any(random, 300, 2_000, 100_000), Long.MAX_VALUE, any(random, 0, 50, 5_000)),
@@ -83,6 +86,11 @@ public record DensePlan(
     @SafeVarargs
     static <T> T any(RandomGenerator random, T... choices) {
         return choices[random.nextInt(choices.length)];
+    }
+
+    /** Whether a session can expire during the run. */
+    boolean hasExpiringSessions() {
+        return sessions.timeout().compareTo(CALM.plus(DISTURBED)) < 0;
     }
 
     void describe(ClusterSpec spec) {

@@ -33,6 +33,7 @@ public final class DenseRun {
     private final Deployment deployment;
     private final Simulation simulation;
     private final Findings findings;
+    private final Callers callers;
     private final Workload workload;
     private final Processes processes;
 
@@ -63,7 +64,7 @@ public final class DenseRun {
                 : onNodes();
         this.simulation = deployment.cluster().simulation();
         this.findings = new Findings(simulation);
-        Callers callers = new Callers(simulation);
+        this.callers = new Callers(simulation);
         this.workload = switch (subject) {
             case NODES -> new MachineWorkload(callers, 1);
             case HOSTS -> new MachineWorkload(callers, SHARD_COUNT);
@@ -111,15 +112,17 @@ public final class DenseRun {
         processes.clients().forEach(this::setDistance);
         requireService("A new cluster");
 
-        processes.load(true);
+        callers.load(true);
         simulation.advance(DensePlan.CALM);
-        findings.check(workload::onCalmEnded);
+        if (!plan.hasExpiringSessions()) {
+            findings.check(workload::onCalmEnded);
+        }
         useCodeTimes(plan.codeTimes());
         Disturbances disturbances = new Disturbances(plan, deployment, processes.clients(), processes::onEnding);
         Disposable disturbing = disturbances.run().subscribe(none -> {}, simulation::fail);
         simulation.advance(DensePlan.DISTURBED);
 
-        processes.load(false);
+        callers.load(false);
         disturbances.end();
         useCodeTimes(CodeTimes.none());
         simulation.note("The load and the disturbances are over");

@@ -31,7 +31,7 @@ final class Processes {
     private final Callers callers;
     private final SortedMap<Integer, Caller> members = new TreeMap<>();
     private final SortedMap<NodeId, Caller> remote = new TreeMap<>();
-    private boolean hasLoad;
+    
 
     Processes(DensePlan plan, Deployment deployment, Workload workload, Callers callers) {
         this.plan = plan;
@@ -73,9 +73,7 @@ final class Processes {
         all().forEach(process -> process.end.tryEmitValue(true));
     }
 
-    void load(boolean isOn) {
-        hasLoad = isOn;
-    }
+    
 
     /** Names those with calls that have not ended. */
     List<String> waiting() {
@@ -128,14 +126,14 @@ final class Processes {
 
         /** Operations come in bursts, so that they share batches, whether or not earlier ones are answered. */
         private Mono<?> nextBurst() {
-            if (!hasLoad) {
+            if (!callers.hasLoad()) {
                 return callers.pause();
             }
             int count = 1 + callers.random().nextInt(longestBurst);
             long meanNanos = TimeUnit.SECONDS.toNanos(count) * (plan.memberCount() + remote.size()) / plan.perSecond();
             return Mono.delay(Duration.ofNanos(callers.random().nextLong(2 * meanNanos)), callers.timers())
                     .doOnNext(due -> {
-                        for (int begun = 0; begun < count && hasLoad && open.size() < MOST_OPEN; begun++) {
+                        for (int begun = 0; begun < count && callers.hasLoad() && open.size() < MOST_OPEN; begun++) {
                             begin(application.operate());
                         }
                     });

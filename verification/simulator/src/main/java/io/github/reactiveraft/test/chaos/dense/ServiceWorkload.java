@@ -87,7 +87,7 @@ final class ServiceWorkload implements Workload {
         return new ServiceCaller(callers, ledger, service.client(client, NAME, callers.timers()));
     }
 
-    /** Only another leader, or another entry in between, can put writes out of their place. */
+    /** Only another leader, another entry in between, or an expired session can put writes out of their place. */
     @Override
     public void onCalmEnded() {
         Finding.requireProgress(
