@@ -65,6 +65,8 @@ class BatchMemoryTest extends MachineFixture {
 
     @Test
     void transactionThatGotNoMemoryHasNoneToReturnAndEndsTheRunAhead() {
+        // The first command adds to the schema, which would end the run ahead too.
+        run(tx -> {});
         grant(any -> false);
         LeaderExecution.Batch batch = member.begin(false);
         code = tx -> tx.put(ROWS, 1, LARGE);

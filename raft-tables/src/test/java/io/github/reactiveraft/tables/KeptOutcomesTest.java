@@ -126,7 +126,8 @@ class KeptOutcomesTest extends MachineFixture {
         send(foreignId(200), NONE);
         member.advance(Duration.ofDays(2));
 
-        send(foreignId(BuiltIn.DELIVERY_WINDOW + 17), NONE);
+        // Each delivery unpins a portion of the keys.
+        IntStream.range(17, 21).forEach(number -> send(foreignId(BuiltIn.DELIVERY_WINDOW + number), NONE));
 
         assertThat(send(foreignId(17), NONE)).contains("no longer kept");
     }
