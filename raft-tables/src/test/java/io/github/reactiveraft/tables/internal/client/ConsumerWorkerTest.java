@@ -3,6 +3,7 @@ package io.github.reactiveraft.tables.internal.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
+import static reactor.core.publisher.Sinks.EmitFailureHandler.FAIL_FAST;
 
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.tables.Delivery;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import reactor.core.Disposable;
 import reactor.core.Disposables;
 import reactor.core.publisher.Mono;
+import reactor.core.publisher.Sinks;
 import reactor.core.scheduler.Schedulers;
 import reactor.test.scheduler.VirtualTimeScheduler;
 
@@ -263,6 +265,7 @@ class ConsumerWorkerTest {
 
     @Test
     void eventThatDidNotFitIntoAnAnswerIsAskedForAgainAtOnce() {
+        Sinks.Empty<Void> allAreQueued = Sinks.empty();
         offer(4, events(66, number -> (int) number % 2));
         group.on(
                 BuiltIn.GetWaiting.class,
@@ -278,10 +281,28 @@ class ConsumerWorkerTest {
         start(client.consume(
                 BY_CUSTOMER,
                 8,
-                delivery -> succeed(delivery).then(delivery.event().number() > 64 ? Mono.never() : Mono.empty())));
-        time.advanceTimeBy(Duration.ofMillis(40));
+                delivery ->
+                        succeed(delivery).then(delivery.event().number() > 64 ? Mono.never() : allAreQueued.asMono())));
+        allAreQueued.emitEmpty(FAIL_FAST);
+        assertThat(begun).hasSize(64);
 
+        time.advanceTimeBy(Duration.ofMillis(40));
         assertThat(begun).hasSize(66).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void workerWithEnoughEventsOnlyRenewsItsLease() {
+        offer(3, events(100, number -> (int) number));
+        group.inTurn(BuiltIn.Settle.class, batch(List.of(event(101, 101))), batch(List.of()));
+        BuiltIn.Settle fetch = new BuiltIn.Settle("mailer", 1, List.of(), 100, 100, false);
+        BuiltIn.Settle renewal = new BuiltIn.Settle("mailer", 1, List.of(), 101, 0, false);
+
+        start(client.consume(BY_CUSTOMER, 1, delivery -> Mono.never()));
+        time.advanceTimeBy(ConsumerWorker.RENEWAL);
+        assertThat(group.received(BuiltIn.Settle.class)).containsExactly(fetch);
+
+        time.advanceTimeBy(Duration.ofMillis(20));
+        assertThat(group.received(BuiltIn.Settle.class)).containsExactly(fetch, renewal);
     }
 
     @Test
