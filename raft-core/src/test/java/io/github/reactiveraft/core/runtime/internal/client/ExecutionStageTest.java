@@ -52,6 +52,7 @@ class ExecutionStageTest extends FrontendFixture {
     private LongConsumer duringHandler = command -> {};
     private int openDraftCount;
     private boolean allowsRunAhead = true;
+    private int executionVersion = 1;
     private boolean areHandlersHeld;
     private final List<Runnable> heldHandlers = new ArrayList<>();
     private ExecutionStage<Long> stage;
@@ -137,6 +138,35 @@ class ExecutionStageTest extends FrontendFixture {
         lab.commitAll();
 
         assertThat(heard).containsExactlyInAnyOrder(List.of(10L, Unavailable.class), List.of(10L));
+    }
+
+    @Test
+    void commandWhoseHandlerOutlastsTheNodeIsNotLogged() {
+        long lastIndex = lab.view().log().lastIndex();
+        areHandlersHeld = true;
+        submit(1);
+
+        frontend.close(new Closed(Words.N1));
+        heldHandlers.forEach(Runnable::run);
+        lab.scheduler.runAll();
+
+        assertThat(heard).containsExactly(List.of(Closed.class));
+        assertThat(lab.view().log().lastIndex()).isEqualTo(lastIndex);
+        assertThat(lab.failures).isEmpty();
+    }
+
+    @Test
+    void beforeTheSwitchNoCommandIsLoggedBehindAnEntryThatMayBeTheSwitch() {
+        executionVersion = 2;
+        long lastIndex = lab.view().log().lastIndex();
+        frontend.proposals().append(Proposal.noop(), () -> {}).subscribe();
+        submit(1);
+        assertThat(lab.view().log().lastIndex()).isEqualTo(lastIndex + 1);
+
+        executionVersion = 1;
+        lab.commitAll();
+
+        assertThat(seen).containsExactly(List.of(1L));
     }
 
     @Test
@@ -342,7 +372,7 @@ class ExecutionStageTest extends FrontendFixture {
 
         @Override
         public int commandVersion() {
-            return 1;
+            return executionVersion;
         }
 
         @Override

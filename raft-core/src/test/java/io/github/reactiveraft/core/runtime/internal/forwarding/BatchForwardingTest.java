@@ -107,6 +107,32 @@ class BatchForwardingTest {
     }
 
     @Test
+    void batchThatIsRejectedAsAWholeRejectsNoneOfItsCommands() {
+        batchOfThree().answer(ForwardedAnswers.failed(new RaftException.Rejected("too large", null)));
+        submit(3);
+
+        assertThat(heard).hasSize(3).hasOnlyElementsOfType(RaftException.Unavailable.class);
+        assertThat(bench.n2.calls()).hasSize(13);
+    }
+
+    @Test
+    void fetchOfAResultKeepsOnlyAFailureThatDoesNotDenyTheExecution() {
+        BatchOutcome tooLarge = new BatchOutcome.Failed(BatchOutcome.TOO_LARGE);
+        batchOfThree().answer(answer(tooLarge, tooLarge, tooLarge));
+
+        bench.n2.calls().get(10).answer(ForwardedAnswers.failed(new RaftException.ResultLost("forgotten", null)));
+        bench.n2.calls().get(11).answer(ForwardedAnswers.failed(new RaftException.Overloaded("busy")));
+        bench.n2.calls().get(12).fail(false);
+
+        assertThat(heard)
+                .extracting(Object::getClass)
+                .containsExactly(
+                        RaftException.ResultLost.class,
+                        RaftException.OutcomeUnknown.class,
+                        RaftException.OutcomeUnknown.class);
+    }
+
+    @Test
     void unreadableAnswerLeavesTheOutcomesOpen() {
         batchOfThree().answer(answer(DONE, DONE));
 
