@@ -9,6 +9,11 @@ import org.junit.jupiter.api.Test;
 class LogEqualityTest {
 
     @Test
+    void logDiffersFromALongerOneAndFromOtherObjects() {
+        assertThat((Object) log(1)).isNotEqualTo(log(1, 1)).isNotEqualTo(log(1).runs());
+    }
+
+    @Test
     void logsOfOneLengthDifferByTheirTermsOrTheirBase() {
         assertThat(log(1, 2))
                 .isEqualTo(log(1, 2))
