@@ -75,6 +75,17 @@ class HeldTicketTest {
         assertThat(next().lag()).isZero();
     }
 
+    /** Another thread may have chosen the session just before it ended. */
+    @Test
+    void sessionThatHasEndedGivesNoTicket() {
+        OpenSession chosen = Objects.requireNonNull(sessions.current());
+        held.forAttemptIn(sessions);
+
+        held.onFailure(new RaftException.SessionExpired("has expired"));
+
+        assertThat(chosen.next()).isNull();
+    }
+
     private Ticket next() {
         return Objects.requireNonNull(new HeldTicket().forAttemptIn(sessions));
     }

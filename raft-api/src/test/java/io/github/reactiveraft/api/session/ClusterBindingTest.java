@@ -13,7 +13,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.core.publisher.Sinks;
+import reactor.test.publisher.PublisherProbe;
 import reactor.test.scheduler.VirtualTimeScheduler;
 
 /** Which cluster a client chooses among four addresses, in virtual time. */
@@ -210,6 +215,111 @@ class ClusterBindingTest implements ClusterBinding.Nodes {
         clock.advanceTimeBy(Duration.ofSeconds(1));
 
         assertThat(asked).containsExactly("c", "a");
+    }
+
+    @Test
+    void nodeThatKnowsTheIdOfAnotherClusterIsNeverTheBestInformed() {
+        connectToOwn();
+        stop("a", "b", "c");
+        run(OTHER, "5 led", "a");
+        run(OTHER, "5 member", "b");
+        assertThat(bestInformed()).isEmpty();
+
+        run(null, "0", "c");
+        assertThat(bestInformed()).containsExactly("c");
+
+        run(OWN, "3", "d");
+        assertThat(bestInformed()).containsExactly("d");
+    }
+
+    @Test
+    void hostWithAReplicaIsBetterInformedThanOneWithout() {
+        run(OWN, "0 member group=4", "a", "c");
+        run(OWN, "3 member group=4", "b");
+
+        assertThat(bestInformed()).containsExactly("b");
+    }
+
+    @Test
+    void pinnedClientIsBoundByANodeThatKnowsItsLeaderThoughItIsNoMember() {
+        binding = new ClusterBinding(this, OWN, clock);
+        run(OWN, "3 led", "a");
+
+        connect();
+
+        assertThat(ids).containsExactly(OWN);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "true, 3 member, a b c, true",
+        "true, 3 member led, a b, false",
+        "false, 3 member led, a b c, true",
+        "false, 3 member, a b c, false"
+    })
+    void pinnedClientIsRefusedAtOnceOnlyByMostSeedsWithAnIdOrALeader(
+            boolean hasId, String report, String addresses, boolean isRefused) {
+        binding = new ClusterBinding(this, OWN, clock);
+        run(hasId ? OTHER : null, report, addresses.split(" ", -1));
+
+        connect();
+
+        assertThat(ids).isEmpty();
+        assertThat(failures).hasSize(isRefused ? 1 : 0).allMatch(RaftException.Rejected.class::isInstance);
+    }
+
+    @Test
+    void callThatWasPreparedDuringARefusalIsSentWhenTheClusterIsBack() {
+        binding = new ClusterBinding(this, OWN, clock);
+        run(OTHER, "3 member led", "a", "b", "c");
+        connect();
+        Mono<String> call = binding.pin().call(Mono.just("answer"));
+
+        surveyFor(Duration.ofSeconds(2));
+        run(OWN, "3 member led", "a", "b", "c");
+        surveyFor(Duration.ofSeconds(1));
+
+        assertThat(call.toFuture()).isCompletedWithValue("answer");
+    }
+
+    @Test
+    void requestIsNotSentWithAPinThatHasEnded() {
+        connectToOwn();
+        ClusterPin first = binding.pin();
+        run(OTHER, "3 member led", "a", "b", "c");
+        surveyFor(Duration.ofSeconds(1));
+        PublisherProbe<String> request = PublisherProbe.empty();
+
+        first.call(request.mono()).subscribe(null, failures::add);
+        first.stream(request.flux()).subscribe(null, failures::add);
+
+        request.assertWasNotSubscribed();
+        assertThat(failures).hasSize(2).hasOnlyElementsOfType(RaftException.Unavailable.class);
+    }
+
+    @Test
+    void streamThatFailsBecauseItsPinEndsGetsTheFailureOfThatEnd() {
+        connectToOwn();
+        ClusterPin pin = binding.pin();
+        RaftException ofSource = new RaftException.Unavailable("of the source");
+        RaftException ofEnd = new RaftException.ForeignPosition("of the end");
+        Sinks.Empty<String> source = Sinks.empty();
+        pin.ended().subscribe(end -> source.tryEmitError(ofSource).orThrow());
+        pin.within(Flux.error(ofSource), end -> Mono.just(ofEnd)).subscribe(null, failures::add);
+        pin.within(source.asMono().flux(), end -> Mono.just(ofEnd)).subscribe(null, failures::add);
+
+        run(OTHER, "3 member led", "a", "b", "c");
+        surveyFor(Duration.ofSeconds(1));
+
+        assertThat(failures).containsExactly(ofSource, ofEnd);
+    }
+
+    private List<String> bestInformed() {
+        List<String> found = new ArrayList<>();
+        clock.advanceTimeBy(Duration.ofSeconds(1));
+        binding.bestInformed().map(NodeReport::address).subscribe(found::add);
+        clock.advanceTime();
+        return found;
     }
 
     @Override

@@ -17,6 +17,8 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ProblemsTest {
 
@@ -158,5 +160,18 @@ class ProblemsTest {
                         .map(row -> row.group(1)))
                 .containsExactlyElementsOf(
                         Stream.of(ProblemCode.values()).map(Enum::name).sorted().toList());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "UNREACHABLE, UNREACHABLE, 1",
+        "NOT_STARTED, NOT_STARTED, 1",
+        "NOT_STARTED, OVERLOADED, 2",
+        "TIMING, NOT_STARTED, 2"
+    })
+    void problemOfAHostHidesOneOfTheSameDepthOnlyIfBothAreSilences(ProblemCode ofHost, ProblemCode ofGroup, int count) {
+        Problem host = Problem.of(ofHost, new Subject(null, H2, H1), Wording.whole("of the host"));
+
+        assertThat(arranged(host, seen(ofGroup, "a", H2, H1))).hasSize(count).contains("[of the host]");
     }
 }

@@ -108,4 +108,13 @@ class ReadAheadTest {
                 .expectNext(1, 2)
                 .verifyErrorMessage("gone");
     }
+
+    @Test
+    void watchOfHugeChangesIsNotBegunAgainForEachOfThem() {
+        StepVerifier.create(watch(5, change -> 16 * MIB))
+                .expectNextSequence(numbers(0, 5))
+                .verifyComplete();
+
+        assertThat(demands).containsExactly(256L, 1L);
+    }
 }

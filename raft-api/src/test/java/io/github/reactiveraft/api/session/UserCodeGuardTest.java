@@ -8,10 +8,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.reactivestreams.Publisher;
+import org.reactivestreams.Subscription;
+import reactor.core.CoreSubscriber;
+import reactor.core.Scannable;
+import reactor.core.publisher.BaseSubscriber;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.core.publisher.Operators;
 import reactor.test.StepVerifier;
 import reactor.test.publisher.TestPublisher;
 import reactor.test.scheduler.VirtualTimeScheduler;
@@ -182,5 +188,79 @@ class UserCodeGuardTest {
                         .filter(one -> one > 2))
                 .expectNext(3, 4)
                 .verifyComplete();
+    }
+
+    @Test
+    void exceptionAfterACancellationIsDroppedAndNotSignalled() {
+        List<Throwable> dropped = new ArrayList<>();
+
+        UserCodeGuard.around(Flux.just(1)).subscribe(new Throwing(true, dropped));
+
+        assertThat(told).isEmpty();
+        assertThat(dropped).containsExactly(fatal);
+    }
+
+    @Test
+    void exceptionIsSignalledEvenIfThePublisherHasGivenNoSubscription() {
+        List<Throwable> dropped = new ArrayList<>();
+
+        UserCodeGuard.<Integer>from(subscriber -> subscriber.onNext(1)).subscribe(new Throwing(false, dropped));
+
+        assertThat(told).containsExactly(fatal);
+        assertThat(dropped).isEmpty();
+    }
+
+    @Test
+    void toolsThatScanAStreamFindTheSubscriberBehindTheGuard() {
+        BaseSubscriber<Integer> subscriber = new BaseSubscriber<>() {};
+        List<Scannable> guards = new ArrayList<>();
+
+        UserCodeGuard.around(Flux.<Integer>from(guard -> guards.add(Scannable.from(guard))))
+                .subscribe(subscriber);
+
+        assertThat(guards.get(0).scanUnsafe(Scannable.Attr.ACTUAL)).isSameAs(subscriber);
+        assertThat(guards.get(0).scanUnsafe(Scannable.Attr.PARENT)).isNull();
+    }
+
+    /** Throws at its first value. */
+    private final class Throwing implements CoreSubscriber<Integer> {
+
+        private final boolean cancelsFirst;
+        private final Consumer<Throwable> onDropped;
+        private Subscription subscription = Operators.emptySubscription();
+
+        Throwing(boolean cancelsFirst, List<Throwable> dropped) {
+            this.cancelsFirst = cancelsFirst;
+            this.onDropped = dropped::add;
+        }
+
+        @Override
+        public Context currentContext() {
+            return Context.of("reactor.onErrorDropped.local", onDropped);
+        }
+
+        @Override
+        public void onSubscribe(Subscription given) {
+            subscription = given;
+            given.request(1);
+        }
+
+        @Override
+        public void onNext(Integer value) {
+            if (cancelsFirst) {
+                subscription.cancel();
+            }
+            throw fatal;
+        }
+
+        @Override
+        public void onError(Throwable failure) {
+            told.add(failure);
+        }
+
+        @Override
+        public void onComplete() {
+            told.add("complete");
+        }
     }
 }
