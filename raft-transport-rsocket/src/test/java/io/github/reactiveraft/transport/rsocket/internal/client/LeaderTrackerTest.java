@@ -23,6 +23,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Sinks;
@@ -389,5 +391,71 @@ class LeaderTrackerTest {
         assertThat(changes).as("an earlier era is ignored").hasSize(1);
         report(TWO, new Era(1, 4).firstTerm(), THREE);
         assertThat(changes).last().extracting(LeaderChange::leader).isEqualTo(Optional.of(NodeId.of("three")));
+    }
+
+    @Test
+    void lateReportOfAClusterThatTheClientHasLeftIsIgnored() {
+        report(ONE, 5, ONE);
+        advanceMillis(100);
+
+        tracker.forget();
+        report(TWO, 6, THREE);
+
+        assertThat(tracker.hasLeader()).isFalse();
+        assertThat(changes).extracting(LeaderChange::term).containsExactly(5L, 0L);
+    }
+
+    @Test
+    void nodeOfAnotherRestoreIsIgnoredWhileItKnowsNoLeader() {
+        long term = new Era(1, 9).firstTerm();
+        report(ONE, term, ONE);
+        tracker.reportFailure(ONE);
+
+        report(TWO, new Era(1, 4).firstTerm(), null);
+
+        assertThat(changes).extracting(LeaderChange::term).containsExactly(term);
+    }
+
+    @Test
+    void leaderWithoutAnAddressIsToldButNotAsked() {
+        report(ONE, withoutAddress(1, "three"));
+
+        assertThat(changes).containsExactly(new LeaderChange(1, Optional.of(NodeId.of("three"))));
+        assertThat(tracker.hasLeader()).isFalse();
+        assertThat(asked()).isEqualTo(ONE);
+    }
+
+    @Test
+    void reportWithoutAnAddressEndsTheWaitForALeaderOnlyIfItNamesAnother() {
+        report(ONE, 1, ONE);
+        Future<Void> replaced = tracker.target().replaced().toFuture();
+        tracker.reportFailure(ONE);
+
+        report(TWO, withoutAddress(2, "one"));
+        assertThat(replaced).isNotDone();
+
+        report(TWO, withoutAddress(3, "three"));
+        assertThat(replaced).isDone();
+        assertThat(tracker.hasLeader()).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void membersAreTakenFromAHostThatDoesNotLeadOnlyIfItHasNoReplica(boolean hasReplica) {
+        listening.dispose();
+        LeaderTracker cutOff = new LeaderTracker(List.of(ONE, TWO), this::listenTo, TWO::equals, timers);
+        listening = cutOff.listen().subscribe();
+        report(ONE, 1, ONE);
+        cutOff.reportFailure(ONE);
+        Members others = Members.of("one", "three").at("one", "one:1").at("three", "three:3");
+        Members told = hasReplica ? others.with("two").at("two", "two:2") : others;
+
+        report(TWO, new LeaderReport(new LeaderChange(1, Optional.of(NodeId.of("one"))), ONE, told));
+
+        assertThat(cutOff.members().all().contains(THREE)).isEqualTo(!hasReplica);
+    }
+
+    private static LeaderReport withoutAddress(long term, String leader) {
+        return new LeaderReport(new LeaderChange(term, Optional.of(NodeId.of(leader))), null, null);
     }
 }

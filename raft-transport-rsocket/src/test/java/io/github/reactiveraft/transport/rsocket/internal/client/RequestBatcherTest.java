@@ -233,4 +233,33 @@ class RequestBatcherTest {
 
         assertThat(failures).isEmpty();
     }
+
+    @Test
+    void onASlowLinkMoreThanEightFullBatchesAreSentAtThePace() {
+        measureRoundTrip(Duration.ofMillis(160));
+
+        batcher.deferSends(() -> ask(10 * 4 + 1, Batch.MAX_BYTES / 4 - 100));
+
+        assertThat(sent).hasSize(8);
+        timers.advanceTimeBy(Duration.ofMillis(10));
+        assertThat(sent).hasSize(9);
+    }
+
+    @Test
+    void noMoreItemsAreInFlightThanAMemberTakes() {
+        measureRoundTrip(Duration.ofMillis(160));
+
+        batcher.deferSends(() -> ask(9 * Batch.MAX_COUNT, 1));
+        timers.advanceTimeBy(Duration.ofSeconds(1));
+
+        assertThat(sizes()).hasSize(8).containsOnly(Batch.MAX_COUNT);
+        sent.get(0).answer(batcher);
+        assertThat(sent).hasSize(9);
+    }
+
+    private void measureRoundTrip(Duration time) {
+        ask(1, 1);
+        timers.advanceTimeBy(time);
+        sent.remove(0).answer(batcher);
+    }
 }
