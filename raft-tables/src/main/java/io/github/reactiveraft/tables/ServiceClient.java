@@ -230,7 +230,9 @@ public final class ServiceClient {
      *
      * <p>The commands for one shard are sent one after the other. A retry that sends other commands, or sends them in
      * another order, is refused with {@link Refusal.KeyReused}. Use {@link #named} for commands that run concurrently
-     * or only sometimes.
+     * or only sometimes. You must do so if a request goes on after {@link RaftException.Rejected} or
+     * {@link Refusal.QuotaExceeded}, and its order can vary. Those are not stored, so a retry could execute another
+     * command again under the number of the failed one.
      *
      * @throws IllegalArgumentException unless the key has 1 to 200 characters
      */
