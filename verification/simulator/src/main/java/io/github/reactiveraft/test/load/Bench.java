@@ -119,6 +119,14 @@ final class Bench {
         return new Load(simulation(), callers, plan.payloadBytes());
     }
 
+    /** For each group, a caller on this member only. */
+    Load loadOn(int member) {
+        return new Load(
+                simulation(),
+                groups().mapToObj(group -> new Load.Caller(false, group, deployment.local(member, group))).toList(),
+                plan.payloadBytes());
+    }
+
     /** The entries that all groups have committed. */
     long entryCount() {
         return groups().mapToLong(group -> deployment

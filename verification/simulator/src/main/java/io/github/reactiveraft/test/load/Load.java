@@ -1,5 +1,9 @@
 package io.github.reactiveraft.test.load;
 
+import reactor.core.publisher.Mono;
+import reactor.util.retry.Retry;
+import java.util.concurrent.TimeoutException;
+import java.util.function.UnaryOperator;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.test.sim.Simulation;
 import java.time.Duration;
@@ -11,7 +15,8 @@ import java.util.stream.IntStream;
 import reactor.core.Disposable;
 import reactor.core.scheduler.Scheduler;
 
-/** Sends commands through its callers in turn, and records when each was acknowledged. Nothing is tried again. */
+/** Sends commands through its callers in turn, and records when each was acknowledged. Unless the callers
+ * are {@link #impatient}, nothing is tried again. */
 final class Load {
 
     private static final long NEVER = Long.MAX_VALUE;
@@ -23,6 +28,7 @@ final class Load {
     private final String filler;
     private final List<Call> calls = new ArrayList<>();
     private long acknowledgedCount;
+ private UnaryOperator<Mono<?>> patience = call -> call;
 
     record Caller(boolean isRemote, int group, Application.Writer writer) {}
 
@@ -42,6 +48,14 @@ final class Load {
         this.timers = simulation.scheduler();
         this.callers = callers;
         this.filler = "x".repeat(payloadBytes);
+    }
+
+    /** From now on, callers give up after this time, and try twice more with a new command, as HTTP clients do. */
+    void impatient(Duration timeout) {
+        patience = call -> call.timeout(timeout, timers)
+                .retryWhen(Retry.max(2)
+                        .filter(TimeoutException.class::isInstance)
+                        .onRetryExhaustedThrow((spec, signal) -> signal.failure()));
     }
 
     /**
@@ -84,14 +98,14 @@ final class Load {
         Caller caller = callers.get(calls.size() % callers.size());
         Call call = new Call(caller, now());
         calls.add(call);
-        caller.writer()
-                .write(calls.size() + filler)
+        String payload = calls.size() + filler;
+        patience.apply(Mono.defer(() -> caller.writer().write(payload)))
                 .doOnSuccess(result -> {
                     call.end = now();
                     acknowledgedCount++;
                     onAcknowledged.run();
                 })
-                .onErrorComplete(RaftException.class)
+                .onErrorComplete(failure -> failure instanceof RaftException || failure instanceof TimeoutException)
                 .subscribe(result -> {}, simulation::fail);
     }
 
@@ -119,6 +133,15 @@ final class Load {
 
         Latency remote() {
             return latency(Caller::isRemote);
+        }
+
+        /** The 90th percentile of the commands that were acknowledged, in milliseconds; infinite if none was. */
+        double ninetiethOfAcknowledged() {
+            double[] millis = calls.stream()
+                    .filter(call -> call.end != NEVER)
+                    .mapToDouble(call -> (call.end - call.start) / 1e6)
+                    .toArray();
+            return millis.length == 0 ? Double.POSITIVE_INFINITY : Latency.of(millis).ninetieth();
         }
 
         private Latency latency(Predicate<Caller> callers) {

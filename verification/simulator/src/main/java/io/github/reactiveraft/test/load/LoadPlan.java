@@ -1,5 +1,6 @@
 package io.github.reactiveraft.test.load;
 
+import java.util.function.Consumer;
 import io.github.reactiveraft.core.storage.StorageSettings;
 import io.github.reactiveraft.test.sim.ClusterSpec;
 import io.github.reactiveraft.test.sim.NetworkModel;
@@ -13,6 +14,7 @@ import java.util.random.RandomGenerator;
  *
  * @param hitsLeader whether a fault of one member hits the leader, and not a follower; on hosts, of the first group
  * @param severity how hard a fault or a burst is, from 0 to 1
+ * @param choices what an operator has set
  */
 record LoadPlan(
         long seed,
@@ -20,7 +22,8 @@ record LoadPlan(
         NetworkModel.Carriage carriage,
         int payloadBytes,
         boolean hitsLeader,
-        double severity) {
+        double severity,
+ Consumer<ClusterSpec> choices) {
 
     private static final int SEGMENT_BYTES = 256 * 1024;
 
@@ -35,7 +38,11 @@ record LoadPlan(
                 random.nextBoolean() ? NetworkModel.Carriage.PACKETS : NetworkModel.Carriage.CONNECTIONS,
                 PAYLOAD_KIB.get(random.nextInt(PAYLOAD_KIB.size())) * 1024,
                 random.nextInt(3) > 0,
-                random.nextDouble());
+                random.nextDouble(), spec -> {});
+    }
+
+    LoadPlan with(Consumer<ClusterSpec> other) {
+        return new LoadPlan(seed, memberCount, carriage, payloadBytes, hitsLeader, severity, other);
     }
 
     /** Consecutive seeds take the options in turn, so that a few of them cover all. */
@@ -55,6 +62,7 @@ record LoadPlan(
                 .exactClocks()
                 .disks(StorageSettings.defaults().withSegmentBytes(SEGMENT_BYTES))
                 .network(NetworkModel.reliable().withCarriage(carriage).withSilence(NetworkModel.Silence.REFUSED));
+ choices.accept(spec);
     }
 
     @Override
