@@ -94,6 +94,11 @@ public abstract class ForwardingStateMachine<C, Q, R> implements StateMachine<C,
     }
 
     @Override
+    public boolean isUrgent(C command) {
+        return target.isUrgent(command);
+    }
+
+    @Override
     public Optional<C> upgradeCommand() {
         return target.upgradeCommand();
     }

@@ -29,7 +29,7 @@ import reactor.core.publisher.Mono;
  *
  * <p>Each node needs its own instance. The node calls the methods one at a time on its event loop, so they must not
  * block, and the state needs no locks. There are two exceptions: the streams of {@link #snapshot} and {@link #restore}
- * run on another thread, and {@link #validate} and the methods of {@link Codecs} can be called on any thread. If your
+ * run on another thread, and {@link #validate}, {@link #isUrgent} and the methods of {@link Codecs} can be called on any thread. If your
  * state machine has to block, for example on a database, implement {@link BlockingStateMachine} or
  * {@link FileStateMachine}.
  *
@@ -147,6 +147,18 @@ public interface StateMachine<C, Q, R> extends Codecs<C, Q, R> {
      * {@link #upgradeCommand}.
      */
     default void validate(C command) {}
+
+    /**
+     * Returns whether a command must be admitted although others are refused because of the setting
+     * {@code max-queue-time}. Use it for the few cheap commands whose refusal would do damage, such as the renewal of a
+     * lease. An urgent command still waits for those before it in the log.
+     *
+     * <p>The method is called on any member and on any thread, so it should look only at the command. It must not
+     * block. An exception counts as false, which is also the default.
+     */
+    default boolean isUrgent(C command) {
+        return false;
+    }
 
     /**
      * Returns a command that the leader submits as soon as every member returns one with the same encoding. It lets a

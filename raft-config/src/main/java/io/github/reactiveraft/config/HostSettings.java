@@ -35,6 +35,7 @@ record HostSettings(SettingValues values) {
         tuned = tuning.ifSet(tuned, Setting.MAX_FEATURE_LEVEL, values::smallNumber, HostServer::maxFeatureLevel);
         tuned = tuning.ifSet(tuned, Setting.PROBATION, values::duration, HostServer::probation);
         tuned = tuning.ifSet(tuned, Setting.HAND_OVER_WHEN_SLOW, values::isOn, HostServer::handOverWhenSlow);
+        tuned = tuning.ifSet(tuned, Setting.MAX_QUEUE_TIME, values::duration, HostServer::maxQueueTime);
         return tuning.ifSet(tuned, Setting.WARM_UP, values::isOn, HostServer::warmUp);
     }
 

@@ -7,6 +7,7 @@ import static io.github.reactiveraft.config.internal.Setting.HAND_OVER_WHEN_SLOW
 import static io.github.reactiveraft.config.internal.Setting.JOIN;
 import static io.github.reactiveraft.config.internal.Setting.LISTEN;
 import static io.github.reactiveraft.config.internal.Setting.MAX_FEATURE_LEVEL;
+import static io.github.reactiveraft.config.internal.Setting.MAX_QUEUE_TIME;
 import static io.github.reactiveraft.config.internal.Setting.MEMBERS;
 import static io.github.reactiveraft.config.internal.Setting.NODE;
 import static io.github.reactiveraft.config.internal.Setting.PROBATION;
@@ -141,6 +142,7 @@ public final class NodeConfig {
         server = tuning.ifSet(server, MAX_FEATURE_LEVEL, values::smallNumber, RaftServer::maxFeatureLevel);
         server = tuning.ifSet(server, PROBATION, values::duration, RaftServer::probation);
         server = tuning.ifSet(server, HAND_OVER_WHEN_SLOW, values::isOn, RaftServer::handOverWhenSlow);
+        server = tuning.ifSet(server, MAX_QUEUE_TIME, values::duration, RaftServer::maxQueueTime);
         return values.isOn(STRICT_BOOTSTRAP) ? server.strictBootstrap() : server;
     }
 

@@ -1,5 +1,6 @@
 package io.github.reactiveraft.core;
 
+import io.github.reactiveraft.core.runtime.internal.group.QueueTime;
 import io.github.reactiveraft.api.CheckpointCodec;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftSettings;
@@ -209,6 +210,15 @@ public final class HostServer {
     /** Sets whether a slow host hands over the groups that it leads; see {@link RaftServer#handOverWhenSlow}. */
     public HostServer handOverWhenSlow(boolean isOn) {
         return with(next -> next.node.leaders = next.node.leaders.withHandOverWhenSlow(isOn));
+    }
+
+    /**
+     * Lets each group refuse new commands while its oldest one has waited longer; see {@link RaftServer#maxQueueTime}.
+     *
+     * @throws IllegalArgumentException if it is out of range
+     */
+    public HostServer maxQueueTime(Duration limit) {
+        return with(next -> next.node.maxQueueTime = QueueTime.checked(limit));
     }
 
     /** See {@link RaftServer#checkpointCodec}. */

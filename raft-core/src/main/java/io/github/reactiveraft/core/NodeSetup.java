@@ -1,5 +1,6 @@
 package io.github.reactiveraft.core;
 
+import java.time.Duration;
 import io.github.reactiveraft.api.CheckpointCodec;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.spi.LogStorage;
@@ -44,6 +45,7 @@ final class NodeSetup {
     Path temporary;
 
     NodeTime time = new SystemNodeTime();
+    Duration maxQueueTime = Duration.ZERO;
     StepObserver observer = StepObserver.NONE;
     GroupHost host = GroupHost.ALONE;
     ClusterOptions options = ClusterOptions.DEFAULTS;
@@ -71,6 +73,7 @@ final class NodeSetup {
         copy.codec = codec;
         copy.temporary = temporary;
         copy.time = time;
+        copy.maxQueueTime = maxQueueTime;
         copy.host = host;
         copy.observer = observer;
         copy.options = options;

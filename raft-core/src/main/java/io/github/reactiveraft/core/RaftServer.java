@@ -1,5 +1,6 @@
 package io.github.reactiveraft.core;
 
+import io.github.reactiveraft.core.runtime.internal.group.QueueTime;
 import io.github.reactiveraft.api.BlockingStateMachine;
 import io.github.reactiveraft.api.CheckpointCodec;
 import io.github.reactiveraft.api.FileStateMachine;
@@ -153,6 +154,23 @@ public final class RaftServer<C, Q, R> {
     }
 
     /**
+     * Sheds load: new commands fail with {@link io.github.reactiveraft.api.RaftException.Overloaded} while the oldest
+     * unanswered command on this node has waited longer than this. By default there is no limit. Set one if callers
+     * give up after a timeout and try again. Otherwise a short burst can leave a queue in which all work is for callers
+     * who have gone, and which never ends.
+     *
+     * <p>Choose a quarter to a half of the callers' timeout, and well above the usual latency. Set the same on all
+     * members. Commands that are admitted already, {@link StateMachine#isUrgent urgent} ones and reads are not
+     * affected.
+     *
+     * @param limit 50 ms to 1 hour, or zero for no limit
+     * @throws IllegalArgumentException if it is out of range
+     */
+    public RaftServer<C, Q, R> maxQueueTime(Duration limit) {
+        return with(next -> next.maxQueueTime = QueueTime.checked(limit));
+    }
+
+    /**
      * Runs the node on your own schedulers: {@code loop} for the protocol, and {@code io} for file operations. They
      * must outlive the node. Each must run one task at a time, in order. Tasks of {@code io} block and must not be
      * interrupted. By default, the node creates a thread for {@code io}. For {@code loop}, it uses the
@@ -269,7 +287,7 @@ public final class RaftServer<C, Q, R> {
         if (!(machine instanceof BlockingStateMachine)) {
             return start(
                     parts,
-                    GroupContext.of(parts, MachineThreads.LOOP, setup.host, use, handlers, heap, setup.leaders),
+                    GroupContext.of(parts, MachineThreads.LOOP, setup.host, use, handlers, heap, setup.maxQueueTime, setup.leaders),
                     new MachineFiles.Places(parts.loop(), parts.io(), setup.temporary),
                     schedulers.end());
         }
@@ -277,7 +295,7 @@ public final class RaftServer<C, Q, R> {
         MachineThreads threads = new BlockingThreads(parts.loop(), own.state(), own.queries(), parts.time());
         return start(
                 parts,
-                GroupContext.of(parts, threads, setup.host, use, handlers, heap, setup.leaders),
+                GroupContext.of(parts, threads, setup.host, use, handlers, heap, setup.maxQueueTime, setup.leaders),
                 new MachineFiles.Places(own.state(), own.files(), setup.temporary),
                 own.end().then(schedulers.end()));
     }

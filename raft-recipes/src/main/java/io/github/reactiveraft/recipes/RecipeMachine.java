@@ -86,6 +86,16 @@ public final class RecipeMachine
         }
     }
 
+    /** An overload must not cost a client its session, nor keep it from giving back what it holds. */
+    @Override
+    public boolean isUrgent(RecipeMessage command) {
+        return command instanceof SessionRules.Renew
+                || command instanceof SessionRules.Open
+                || command instanceof SessionRules.OpenAs
+                || command instanceof SessionRules.Close
+                || command instanceof ClaimRules.Release;
+    }
+
     private static RecipeState emptyStore() {
         return new RecipeState(new RecipeState.Position(0, 0, 0));
     }

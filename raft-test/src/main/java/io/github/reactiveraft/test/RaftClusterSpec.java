@@ -33,6 +33,7 @@ public final class RaftClusterSpec {
     private StorageSettings disks = StorageSettings.defaults().withSegmentBytes(SEGMENT_BYTES);
     private SnapshotPolicy snapshots = SnapshotPolicy.defaults();
     private Consumer<RaftSettings.Spec> settings = spec -> {};
+    private Duration maxQueueTime = Duration.ZERO;
     private boolean checksSnapshots;
     private @Nullable Duration probation;
     private @Nullable CodeTimes codeTimes;
@@ -182,6 +183,17 @@ public final class RaftClusterSpec {
     }
 
     /**
+     * Lets all nodes or hosts refuse new commands while their oldest unanswered one has waited longer than this; by
+     * default there is no limit. See {@link io.github.reactiveraft.core.RaftServer#maxQueueTime}.
+     *
+     * @throws IllegalArgumentException from {@link RaftCluster#simulated} if it is out of range
+     */
+    public RaftClusterSpec maxQueueTime(Duration limit) {
+        this.maxQueueTime = Objects.requireNonNull(limit, "limit");
+        return this;
+    }
+
+    /**
      * Sets how long the calls to the state machine take on all nodes; by default, they take no time. It also gives the
      * simulation the thread pools of production, even with {@link CodeTimes#none}: a service's handlers run beside the
      * node's other work, and the blocking effects of all workers share 20 threads. Such code, and the operators that
@@ -220,6 +232,7 @@ public final class RaftClusterSpec {
                 .network(network)
                 .disks(disks)
                 .snapshots(snapshots)
+                .maxQueueTime(maxQueueTime)
                 .handOverWhenSlow(handsOverWhenSlow)
                 .settings(more -> settings.accept(more.digests(DIGEST_ENTRY_COUNT)));
         if (!hasWrongClocks) {

@@ -103,6 +103,10 @@ public enum Setting {
     ENTRY_BYTES(SIZE, "16MiB", "The largest command, query, result or change."),
     PENDING_COUNT(COUNT, "16384", "How many commands and reads may wait."),
     PENDING_BYTES(SIZE, "32MiB", "How many bytes of commands may wait."),
+    MAX_QUEUE_TIME(
+            DURATION,
+            null,
+            "Refuse new commands while the oldest unanswered one has waited longer than this. By default, no limit."),
     BATCH_ENTRIES(COUNT, "4096", "The most entries in one request to a follower."),
     BATCH_BYTES(SIZE, "256KiB", "The size of such a request, and of a chunk of a snapshot."),
     WINDOW_COUNT(COUNT, "32", "How many requests may be in flight to one follower."),

@@ -1,5 +1,6 @@
 package io.github.reactiveraft.core.runtime;
 
+import io.github.reactiveraft.core.runtime.internal.group.QueueTime;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftLimits;
 import io.github.reactiveraft.api.RaftSettings;
@@ -56,6 +57,7 @@ public final class Bench {
     public final ScriptedPeer n3 = new ScriptedPeer(Words.N3);
     public RaftLimits limits = RaftLimits.defaults();
     public SnapshotPolicy policy = SnapshotPolicy.defaults();
+    public Duration maxQueueTime = Duration.ZERO;
     public boolean carriesMessages;
     public int digestEntryCount;
     public long appliedBytes;
@@ -99,6 +101,7 @@ public final class Bench {
                 new FailingTasks("n1", time),
                 new OneWayPeers(),
                 new HeapAccount(ProcessHeap.simulated()),
+                new QueueTime(time::nanos, maxQueueTime),
                 speed,
                 probations);
     }

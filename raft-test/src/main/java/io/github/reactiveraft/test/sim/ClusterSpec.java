@@ -1,5 +1,6 @@
 package io.github.reactiveraft.test.sim;
 
+import io.github.reactiveraft.core.runtime.internal.group.QueueTime;
 import io.github.reactiveraft.api.FileStateMachine;
 import io.github.reactiveraft.api.RaftSettings;
 import io.github.reactiveraft.api.SnapshotPolicy;
@@ -27,6 +28,7 @@ public final class ClusterSpec {
     private SnapshotPolicy snapshots = SnapshotPolicy.defaults();
     private Consumer<RaftSettings.Spec> settings = spec -> {};
     private @Nullable Path temporaryDirectory;
+    private Duration maxQueueTime = Duration.ZERO;
     private boolean mayReplicasDiffer;
     private boolean hasElectionOrder;
     private boolean hasExactClocks;
@@ -168,6 +170,16 @@ public final class ClusterSpec {
     }
 
     /**
+     * Sets after which wait new commands are refused; see {@link io.github.reactiveraft.core.RaftServer#maxQueueTime}.
+     *
+     * @throws IllegalArgumentException if it is out of range
+     */
+    public ClusterSpec maxQueueTime(Duration limit) {
+        this.maxQueueTime = QueueTime.checked(limit);
+        return this;
+    }
+
+    /**
      * Where the stores of a {@link FileStateMachine} get their directories; default: the system's temporary directory.
      */
     public ClusterSpec temporaryDirectory(Path parent) {
@@ -186,6 +198,10 @@ public final class ClusterSpec {
 
     LeaderPolicy leaders() {
         return leaders;
+    }
+
+    Duration maxQueueTime() {
+        return maxQueueTime;
     }
 
     boolean hasElectionOrder() {

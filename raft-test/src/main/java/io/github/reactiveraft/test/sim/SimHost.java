@@ -71,6 +71,7 @@ public final class SimHost extends SimMachine {
                 .storage(directory.storage())
                 .schedulers(fresh.loop(), fresh.io())
                 .time(fresh.time())
+                .maxQueueTime(cluster.spec.maxQueueTime())
                 .random(fresh.random("node"))
                 .memory(MEMORY_BYTES)
                 .warmUp(false)

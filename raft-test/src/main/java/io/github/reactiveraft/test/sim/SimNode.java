@@ -70,6 +70,7 @@ final class SimNode<C, Q, R> extends SimMachine {
                 .transport(cluster.network().transport(fresh, id()))
                 .storage(group.storage(id(), disk.storage(), fresh::beforeWrite))
                 .time(fresh.time())
+                .maxQueueTime(cluster.spec.maxQueueTime())
                 .maxFeatureLevel(cluster.spec.maxFeatureLevel())
                 .probation(cluster.spec.leaders().firstProbation())
                 .handOverWhenSlow(cluster.spec.leaders().handsOverWhenSlow())

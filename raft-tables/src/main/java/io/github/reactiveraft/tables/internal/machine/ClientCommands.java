@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
 /** The commands that any client may send: those of the service, and some built-in ones. */
 public final class ClientCommands {
 
+    private static final Handler<Transaction> ACKNOWLEDGE =
+            handler(BuiltIn.Acknowledge.class, ConsumerCommands::acknowledge);
     private static final Handler<Transaction> SETTLE = handler(BuiltIn.Settle.class, ConsumerCommands::settle);
     private static final Handler<Transaction> REPORT = handler(BuiltIn.Report.class, (report, tx) -> {
         ConsumerCommands.report(report, tx);
@@ -25,7 +27,7 @@ public final class ClientCommands {
 
     private static final Map<String, Handler<Transaction>> BUILT_IN = Stream.of(
                     handler(BuiltIn.Claim.class, ConsumerCommands::claim),
-                    handler(BuiltIn.Acknowledge.class, ConsumerCommands::acknowledge),
+                    ACKNOWLEDGE,
                     SETTLE,
                     REPORT,
                     TARGET)
@@ -41,6 +43,11 @@ public final class ClientCommands {
     /** Null if there is no such command. */
     public static @Nullable Handler<Transaction> handlerOf(String name, Definition definition) {
         return BUILT_IN.getOrDefault(name, definition.commands().get(name));
+    }
+
+    /** Whether a command renews or releases the lease of a worker. */
+    static boolean keepsLease(String name) {
+        return name.equals(ACKNOWLEDGE.name()) || name.equals(SETTLE.name());
     }
 
     static boolean takesKey(String name) {

@@ -1,5 +1,6 @@
 package io.github.reactiveraft.tables.internal.machine;
 
+import io.github.reactiveraft.tables.internal.json.Json;
 import io.github.reactiveraft.api.ApplyContext;
 import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.Codec;
@@ -134,6 +135,12 @@ public final class ServiceMachine
         byte[] json = JsonMessage.bytesOf(message);
         execution.requireRoomForCommand(json, json.length);
         new CommandCheck(binding, execution.isSwitchedOn()).validate(json);
+    }
+
+    /** A worker that loses its lease repeats effects, which adds to the overload. */
+    @Override
+    public boolean isUrgent(ServiceMessage message) {
+        return ClientCommands.keepsLease(Json.tagOf(JsonMessage.bytesOf(message)));
     }
 
     @Override

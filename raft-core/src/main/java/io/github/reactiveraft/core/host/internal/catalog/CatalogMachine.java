@@ -52,6 +52,12 @@ public final class CatalogMachine extends CatalogCodecs implements StateMachine<
         return Math.max(least, Math.min(featureLevel, commandVersion()));
     }
 
+    /** Operators need the catalog most when the hosts are overloaded. */
+    @Override
+    public boolean isUrgent(String command) {
+        return true;
+    }
+
     @Override
     public void validate(String command) {
         LegacyMove.requireNoHiddenHostDropped(catalog(), command);

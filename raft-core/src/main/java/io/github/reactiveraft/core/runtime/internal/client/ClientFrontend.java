@@ -1,5 +1,6 @@
 package io.github.reactiveraft.core.runtime.internal.client;
 
+import io.github.reactiveraft.core.runtime.internal.group.QueueTime;
 import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.CommandVersions;
 import io.github.reactiveraft.api.NodeId;
@@ -69,6 +70,7 @@ public final class ClientFrontend<C, Q, R> {
     private final UnaryOperator<R> unshared;
     private final PayloadCodec payloads;
     private final CommandAdmission admission;
+    private final QueueTime queueTime;
     private final CommandValidator<C> validator;
     private final LeaderLookup leaders;
     private final ProposalQueue<R> proposals;
@@ -103,11 +105,12 @@ public final class ClientFrontend<C, Q, R> {
         this.resultCodec = NamedCodec.results(machine);
         this.unshared = result -> PayloadCodec.unshared(resultCodec, result);
         this.payloads = new PayloadCodec(settings.limits().entryBytes());
-        this.admission = new CommandAdmission(group, this::refusal);
+        this.validator = new CommandValidator<>(settings.node(), machine, payloads, loop);
+        this.queueTime = group.queueTime();
+        this.admission = new CommandAdmission(group, this::refusal, validator::isUrgent);
         if (machine.leaderExecution().isEmpty()) {
             group.heap().countWaiting(admission.withoutReserve());
         }
-        this.validator = new CommandValidator<>(settings.node(), machine, payloads, loop);
         this.leaders = new LeaderLookup(settings, loop, publisher, this::refusal);
         this.proposals = new ProposalQueue<>(loop, settings.node(), settings.limits(), logTime);
         this.batches = newBatches(group, validator::requireFitsAndValid, payloads);
@@ -193,6 +196,7 @@ public final class ClientFrontend<C, Q, R> {
     private Mono<R> submission(Supplier<C> command) {
         return Submission.once(submission -> {
             Bytes payload = payloads.encodeRequest(commandCodec, command.get());
+            admission.requireShortWait(payload);
             Runnable release = admit(payload);
             return retries.workUnless(
                     left -> settings.sessions().isExactlyOnce()
@@ -203,14 +207,16 @@ public final class ClientFrontend<C, Q, R> {
         });
     }
 
+    /** Each attempt is timed, but not the wait for a leader in between, which ends when the caller leaves. */
     private Mono<R> send(@Nullable Ticket ticket, Bytes payload, BooleanSupplier claim) {
         NodeId leader = leaders.leaderToAsk();
         if (leader == null) {
             validator.requireValid(payload);
-            return observer.proposal(proposals.submit(proposal(ticket, payload), claim, NO_RELEASE))
+            return observer.proposal(proposals.submit(proposal(ticket, payload), claim, queueTime.enter()))
                     .map(unshared);
         }
-        return forwarding.submit(leader, ticket, payload, claim).map(this::ownResult);
+        return Mono.using(queueTime::enter, endWait -> forwarding.submit(leader, ticket, payload, claim), Runnable::run)
+                .map(this::ownResult);
     }
 
     private R ownResult(Bytes result) {
@@ -243,6 +249,7 @@ public final class ClientFrontend<C, Q, R> {
         if (leader == null) {
             return propose(ticket, payload, payloads);
         }
+        admission.requireShortWait(payload);
         return Mono.using(
                 () -> admission.admit(ticket, payload),
                 release -> forwarding.submit(leader, ticket, payload, () -> true),
@@ -256,7 +263,7 @@ public final class ClientFrontend<C, Q, R> {
 
     private Mono<Bytes> propose(@Nullable Ticket ticket, Bytes payload, PayloadCodec limited) {
         Proposal proposal = proposal(ticket, payload);
-        Mono<R> submission = proposals.submit(proposal, () -> admission.admit(ticket, payload));
+        Mono<R> submission = proposals.submit(proposal, () -> admission.admit(ticket, payload), admission.refusalForLongWait(payload));
         return versions.before(validator.requireValid(payload), observer.proposal(submission))
                 .map(result -> limited.encodeDone(resultCodec, result));
     }

@@ -1,5 +1,6 @@
 package io.github.reactiveraft.core.runtime.internal.diagnosis;
 
+import io.github.reactiveraft.core.runtime.internal.group.QueueTime;
 import io.github.reactiveraft.api.Diagnosis;
 import io.github.reactiveraft.api.Health.Readiness;
 import io.github.reactiveraft.api.LeaderExecution;
@@ -24,6 +25,9 @@ public final class LocalProblems {
 
     /** Longer than pauses that end by themselves, because a restart costs more than they do. */
     private static final Duration DEAD_AFTER = Duration.ofSeconds(30);
+
+    /** Many callers have given up by then. */
+    private static final Duration LONG_WAIT = Duration.ofSeconds(2);
 
     private final GroupContext group;
     private final NodeHealth health;
@@ -207,10 +211,28 @@ public final class LocalProblems {
         if (facts.hasLeader() && !group.host().isShared()) {
             found.addAll(SpeedProblems.of(facts, group.probations()));
         }
+        addLongWait(facts, found);
         String wrongClock = sources.wrongClock().get();
         if (wrongClock != null && facts.hasLeader()) {
             found.add(facts.own(ProblemCode.CLOCK, facts.situation() + ", but " + wrongClock));
         }
         return found;
+    }
+
+    /** A leader that fails keeps commands waiting for about an election timeout, which is no overload. */
+    private void addLongWait(NodeFacts facts, List<Problem> found) {
+        QueueTime queue = group.queueTime();
+        Duration wait = queue.longest();
+        boolean isLong = wait.compareTo(LONG_WAIT) > 0
+                && wait.compareTo(group.timing().electionTimeoutMax().multipliedBy(2)) > 0;
+        boolean isRefusing = queue.isOverLimit();
+        if (isLong || isRefusing) {
+            String advice = isRefusing
+                    ? ", so it refuses new ones, as max-queue-time says: send less, or give the members more capacity"
+                    : ": send less, and if callers give up and try again, set max-queue-time to less than half their timeout";
+            found.add(facts.own(
+                    ProblemCode.LONG_WAIT,
+                    group.self() + " has a command that has waited for " + DiagnosisPhrases.duration(wait) + advice));
+        }
     }
 }

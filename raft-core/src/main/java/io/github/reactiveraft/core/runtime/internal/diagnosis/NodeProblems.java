@@ -27,7 +27,7 @@ public final class NodeProblems {
 
     /** Restarts may repair these, and a rolling restart waits for healthy diagnoses. So only the sentence has them. */
     private static final Set<ProblemCode> MENTIONED =
-            EnumSet.of(ProblemCode.QUOTA_FULL, ProblemCode.HANDLER_DISABLED, ProblemCode.SLOW_MEMBER);
+            EnumSet.of(ProblemCode.QUOTA_FULL, ProblemCode.HANDLER_DISABLED, ProblemCode.SLOW_MEMBER, ProblemCode.LONG_WAIT);
 
     private final NodeFacts facts;
     private final List<Problem> all;
@@ -86,10 +86,11 @@ public final class NodeProblems {
 
     private Diagnosis named(Optional<Tree> first) {
         if (first.isEmpty()) {
-            String rest = all.stream()
-                    .filter(problem -> MENTIONED.contains(problem.code()))
+            List<Problem> mentioned = all.stream().filter(problem -> MENTIONED.contains(problem.code())).toList();
+            String rest = mentioned.stream()
+                    .filter(problem -> problem.equals(mentioned.get(0)) || problem.code() == ProblemCode.LONG_WAIT)
                     .map(problem -> ". " + problem.sentence())
-                    .findFirst()
+                    .reduce(String::concat)
                     .orElse(", and nothing is wrong");
             return new Diagnosis(Cause.HEALTHY, List.of(), facts.situation() + rest);
         }

@@ -29,6 +29,7 @@ import reactor.core.scheduler.Scheduler;
  * @param failing what keeps failing in the background
  * @param oneWay the peers with a connection in one direction only
  * @param heap its part of the memory budget
+ * @param queueTime how long its commands have waited
  * @param speed measures this node's disk and process
  * @param probations the members that should not be given the leadership
  */
@@ -46,6 +47,7 @@ public record GroupContext(
         FailingTasks failing,
         OneWayPeers oneWay,
         HeapAccount heap,
+        QueueTime queueTime,
         SpeedMeter speed,
         Probations probations) {
 
@@ -57,6 +59,7 @@ public record GroupContext(
                 new MachineUse(),
                 HandlerThreads.within(parts),
                 ProcessHeap.simulated(),
+                Duration.ZERO,
                 LeaderPolicy.DEFAULTS);
     }
 
@@ -67,6 +70,7 @@ public record GroupContext(
             MachineUse use,
             Scheduler handlers,
             ProcessHeap heap,
+            Duration maxQueueTime,
             LeaderPolicy policy) {
         return new GroupContext(
                 parts.settings(),
@@ -82,6 +86,7 @@ public record GroupContext(
                 new FailingTasks(logName(parts.settings(), host), parts.time()),
                 host.oneWayPeers(),
                 host.heapAccount(heap),
+                new QueueTime(parts.time()::nanos, maxQueueTime),
                 host.catalog().map(GroupContext::speed).orElseGet(() -> new SpeedMeter(parts.time())),
                 host.catalog().map(GroupContext::probations).orElseGet(() -> new Probations(parts.time(), policy)));
     }
@@ -118,6 +123,7 @@ public record GroupContext(
                 failing,
                 oneWay,
                 heap,
+                queueTime,
                 speed,
                 probations);
     }

@@ -1,5 +1,7 @@
 package io.github.reactiveraft.core.runtime.internal.proposal;
 
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.EntryBatch;
@@ -16,14 +18,21 @@ import org.jspecify.annotations.Nullable;
 public final class CommandAdmission {
 
     private final UnaryOperator<RaftException> refusal;
+    private final Predicate<Bytes> isExempt;
+    private final GroupContext group;
     private final Admission admission;
     private final UrgentCommands urgent = new UrgentCommands();
 
     /** For {@link UrgentCommands}, if the admission is full. */
     private final Admission reserve;
 
-    /** @param refusal reports a refusal, and returns it */
-    public CommandAdmission(GroupContext group, UnaryOperator<RaftException> refusal) {
+    /**
+     * @param refusal reports a refusal, and returns it
+     * @param isExempt whether a command is admitted however long others have waited
+     */
+    public CommandAdmission(GroupContext group, UnaryOperator<RaftException> refusal, Predicate<Bytes> isExempt) {
+        this.group = group;
+        this.isExempt = isExempt;
         this.refusal = refusal;
         this.admission = group.newAdmission();
         int reserveCount = group.limits().pendingCount() / 4;
@@ -32,6 +41,25 @@ public final class CommandAdmission {
 
     public Admission withoutReserve() {
         return admission;
+    }
+
+    /** Throws if this command is to be refused because others have waited too long. */
+    public void requireShortWait(Bytes payload) {
+        Supplier<RaftException> refused = refusalForLongWait(payload);
+        if (refused != null) {
+            throw refused.get();
+        }
+    }
+
+    /** The same for a caller that may still admit the command: it reports the refusal only when that is made. */
+    public @Nullable Supplier<RaftException> refusalForLongWait(Bytes payload) {
+        return group.queueTime().isOverLimit() && !isExempt.test(payload) ? this::refuseForLongWait : null;
+    }
+
+    private RaftException refuseForLongWait() {
+        return refusal.apply(new RaftException.Overloaded("Commands have been waiting on " + group.logName()
+                + " for longer than its max-queue-time of "
+                + group.queueTime().limit().toMillis() + " ms: send less at a time"));
     }
 
     /** Counts a request, or refuses it by an exception; the result ends the counting. */
@@ -43,8 +71,18 @@ public final class CommandAdmission {
         return () -> admission.release(size);
     }
 
-    /** Like {@link #admit(int)} for a command of another process, which may use the reserve if it is urgent. */
+    /** Like {@link #admit(int)} for a command of another process, whose wait begins now. */
     public Runnable admit(@Nullable Ticket ticket, Bytes payload) {
+        Runnable release = count(ticket, payload);
+        Runnable endWait = group.queueTime().enter();
+        return () -> {
+            endWait.run();
+            release.run();
+        };
+    }
+
+    /** An urgent command may use the reserve. */
+    private Runnable count(@Nullable Ticket ticket, Bytes payload) {
         int size = EntryBatch.ENTRY_OVERHEAD + payload.length();
         if (ticket == null) {
             return admit(size);
@@ -62,17 +100,19 @@ public final class CommandAdmission {
         };
     }
 
-    /** Counts all commands of a batch, or returns null if they do not fit; the result ends the counting. */
+    /** Counts all commands of a batch, or returns null if some may have to be refused; the result ends the counting. */
     @Nullable
     Runnable admitAll(List<BatchItem> commands) {
         long byteCount = byteCount(commands);
-        if (!admission.admitAll(commands.size(), byteCount)) {
+        if (group.queueTime().isOverLimit() || !admission.admitAll(commands.size(), byteCount)) {
             return null;
         }
         List<Long> sessions = sessions(commands);
         sessions.forEach(urgent::enter);
         int count = commands.size();
+        Runnable endWait = group.queueTime().enter();
         return () -> {
+            endWait.run();
             admission.releaseAll(count, byteCount);
             sessions.forEach(urgent::leave);
         };

@@ -61,6 +61,15 @@ public final class CommandValidator<C> {
         return command;
     }
 
+    /** See {@link StateMachine#isUrgent}. A follower of an older release may not even know the command. */
+    public boolean isUrgent(Bytes payload) {
+        try {
+            return machine.isUrgent(requireDecodable(payload));
+        } catch (Throwable unknown) {
+            return false;
+        }
+    }
+
     /** See {@link RoomCheck#requireRoomForCommand}. */
     public void requireRoom(byte[] start, int length) {
         boolean isCurrent = isCurrent();

@@ -1,5 +1,7 @@
 package io.github.reactiveraft.core.runtime.internal.proposal;
 
+import org.jspecify.annotations.Nullable;
+import java.util.function.Supplier;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.model.Proposal;
 import io.github.reactiveraft.core.replicated.Applied;
@@ -17,6 +19,10 @@ public abstract class PendingEntries<R> implements Disposable {
 
     /** Whether its commands come from another process, which may send their tickets again. */
     boolean isRepeatable;
+
+    /** If not null, its one command fails with this, unless it repeats a pending ticket, which may be in the log. */
+    @Nullable
+    Supplier<RaftException> refusal;
 
     public abstract int count();
 

@@ -60,7 +60,7 @@ public final class PendingTickets<R> {
                 && answer.payload().length() > 0;
     }
 
-    /** What is to be proposed for a request whose commands have tickets; null if it is a repetition. */
+    /** What is to be proposed for a request of another process; null if it is a repetition, or is refused. */
     @Nullable
     PendingEntries<R> admit(PendingEntries<R> pending) {
         Request<R> request = new Request<>(this, pending);
@@ -73,6 +73,10 @@ public final class PendingTickets<R> {
                     return null;
                 }
             }
+        }
+        if (pending.refusal != null) {
+            pending.failed(0, pending.refusal.get());
+            return null;
         }
         requests.put(request.lowest, request);
         return request;

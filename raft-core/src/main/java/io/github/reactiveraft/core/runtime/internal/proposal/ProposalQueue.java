@@ -78,11 +78,13 @@ public final class ProposalQueue<R> {
      * Proposes a command of another process likewise. If its ticket is pending, it gets the outcome of that command.
      *
      * @param admit called on subscription; throws, or returns what to call at the end
+     * @param refusal if not null, the command fails with this unless its ticket is pending
      */
-    public Mono<R> submit(Proposal command, Supplier<Runnable> admit) {
+    public Mono<R> submit(Proposal command, Supplier<Runnable> admit, @Nullable Supplier<RaftException> refusal) {
         return Mono.create(sink -> {
             Pending<R, R> pending = new Pending<>(command, () -> true, ProposalQueue::result, sink, admit.get());
             pending.isRepeatable = command.session() != 0;
+            pending.refusal = refusal;
             enqueue(pending);
         });
     }
@@ -175,7 +177,7 @@ public final class ProposalQueue<R> {
 
     private void collect() {
         for (PendingEntries<R> next = arriving.poll(); next != null; next = arriving.poll()) {
-            PendingEntries<R> admitted = next.isRepeatable ? tickets.admit(next) : next;
+            PendingEntries<R> admitted = next.isRepeatable || next.refusal != null ? tickets.admit(next) : next;
             if (admitted != null) {
                 queue.add(admitted);
             }

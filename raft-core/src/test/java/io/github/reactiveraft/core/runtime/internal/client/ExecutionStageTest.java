@@ -288,6 +288,7 @@ class ExecutionStageTest extends FrontendFixture {
                 given.failing(),
                 given.oneWay(),
                 given.heap(),
+                given.queueTime(),
                 bench.speed,
                 bench.probations);
     }

@@ -72,6 +72,7 @@ class FrontendFixture {
                 given.failing(),
                 new OneWayPeers(),
                 heap,
+                given.queueTime(),
                 bench.speed,
                 bench.probations);
         ClientFrontend<Long, Long, Long> frontend = new ClientFrontend<>(
