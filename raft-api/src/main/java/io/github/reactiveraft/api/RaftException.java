@@ -56,7 +56,10 @@ public abstract sealed class RaftException extends RuntimeException {
         }
     }
 
-    /** Too many requests are waiting, and this one was not added to them: retry later, and send less at a time. */
+    /**
+     * Too many requests are waiting, or they have waited too long, and this one was not added to them: retry later, and
+     * send less at a time.
+     */
     public static final class Overloaded extends RaftException {
         private static final long serialVersionUID = 1L;
 

@@ -51,7 +51,9 @@ public enum FailureReason {
     /** The peer takes no entries, because its disk has stalled. */
     DISK_STALLED,
     /** A host has no memory for the state of a group from a backup, so the group was deleted again. */
-    IMPORT_REFUSED;
+    IMPORT_REFUSED,
+    /** A member refuses commands because of its {@code max-queue-time}. */
+    LONG_WAIT;
 
     /** Causes may form a cycle. */
     private static final int MAX_CAUSE_COUNT = 16;

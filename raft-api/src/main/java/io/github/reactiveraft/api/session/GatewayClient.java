@@ -9,6 +9,7 @@ import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.ReadMode;
 import io.github.reactiveraft.api.WatchPosition;
+import io.github.reactiveraft.api.internal.FailureReason;
 import io.github.reactiveraft.api.internal.Limit;
 import io.github.reactiveraft.api.internal.Tuning;
 import io.github.reactiveraft.api.model.Bytes;
@@ -153,8 +154,13 @@ public final class GatewayClient<C, Q, R> implements RaftClient<C, Q, R> {
         return binding.pins().switchMap(pin -> gateway().leaders().onErrorComplete(failure -> pin.end() != null));
     }
 
+    /**
+     * Commands that were shed for a long wait do not wait here instead. They would all return when the member's queue
+     * is empty, with little of their callers' patience left, and begin the next overload (ADR 0085).
+     */
     private static boolean mayPass(Throwable failure) {
-        return failure instanceof RaftException.Unavailable || failure instanceof RaftException.Overloaded;
+        return failure instanceof RaftException.Unavailable
+                || (failure instanceof RaftException.Overloaded && !FailureReason.LONG_WAIT.isReasonOf(failure));
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.github.reactiveraft.core.runtime.internal.forwarding;
 
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.internal.FailureReason;
 import io.github.reactiveraft.api.internal.compat.ReleasedTexts;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.RaftResponse;
@@ -34,7 +35,11 @@ public final class ForwardedAnswers {
         return switch (answer.outcome()) {
             case NOT_LEADER -> new RaftException.NotLeader(leader, answer.leader());
             case UNAVAILABLE, CLOSED -> new RaftException.Unavailable(message);
-            case OVERLOADED -> new RaftException.Overloaded(message);
+            case OVERLOADED ->
+                FailureReason.named(StandardCharsets.UTF_8
+                                .decode(answer.payload().buffer())
+                                .toString())
+                        .attachTo(new RaftException.Overloaded(message));
             // It is about the request, and applications show it to their users, so it names no member.
             case REJECTED -> OlderPeers.reasonOf(answer).attachTo(new RaftException.Rejected(answer.message(), null));
             case UNKNOWN, DONE -> new RaftException.OutcomeUnknown(message, null);
@@ -69,7 +74,9 @@ public final class ForwardedAnswers {
         @Nullable
         NodeId leader =
                 cause instanceof RaftException.NotLeader hint ? hint.leader().orElse(null) : null;
-        String reason = cause instanceof RaftException.Rejected ? ReleasedTexts.nameToSend(cause) : "";
+        String reason = cause instanceof RaftException.Rejected || FailureReason.LONG_WAIT.isReasonOf(cause)
+                ? ReleasedTexts.nameToSend(cause)
+                : "";
         return new Forwarded(
                 outcome(cause),
                 Bytes.of(reason.getBytes(StandardCharsets.UTF_8)),

@@ -1,8 +1,7 @@
 package io.github.reactiveraft.core.runtime.internal.proposal;
 
-import java.util.function.Predicate;
-import java.util.function.Supplier;
 import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.internal.FailureReason;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.EntryBatch;
 import io.github.reactiveraft.api.model.Ticket;
@@ -11,6 +10,8 @@ import io.github.reactiveraft.api.spi.BatchItem;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -57,9 +58,10 @@ public final class CommandAdmission {
     }
 
     private RaftException refuseForLongWait() {
-        return refusal.apply(new RaftException.Overloaded("Commands have been waiting on " + group.logName()
-                + " for longer than its max-queue-time of "
-                + group.queueTime().limit().toMillis() + " ms: send less at a time"));
+        return refusal.apply(FailureReason.LONG_WAIT.attachTo(
+                new RaftException.Overloaded("Commands have been waiting on " + group.logName()
+                        + " for longer than its max-queue-time of "
+                        + group.queueTime().limit().toMillis() + " ms: send less at a time")));
     }
 
     /** Counts a request, or refuses it by an exception; the result ends the counting. */

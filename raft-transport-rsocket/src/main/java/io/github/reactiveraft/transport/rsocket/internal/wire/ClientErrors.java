@@ -41,7 +41,10 @@ public final class ClientErrors {
     public static String text(RaftException failure, boolean withReason) {
         if (withReason && failure instanceof RaftException.Overloaded) {
             // Overloads come in floods, so their words are not searched.
-            return text("OVERLOADED:" + LegacyOverload.KEEP_TICKET, failure);
+            FailureReason reason = FailureReason.of(failure);
+            return text(
+                    "OVERLOADED:" + (reason == FailureReason.LONG_WAIT ? reason.name() : LegacyOverload.KEEP_TICKET),
+                    failure);
         }
         String reason = withReason ? ReleasedTexts.nameToSend(failure) : "";
         return reason.isEmpty() ? text(failure) : text(failure).replaceFirst(" ", ":" + reason + " ");
@@ -169,7 +172,7 @@ public final class ClientErrors {
         String words = text.substring(space + 1);
         String name = code.length > 1 ? code[1] : "";
         FailureReason reason =
-                code[0].equals("OVERLOADED") ? FailureReason.UNSPECIFIED : ReleasedTexts.reasonOf(name, words);
+                code[0].equals("OVERLOADED") ? FailureReason.named(name) : ReleasedTexts.reasonOf(name, words);
         String message = node + ": " + words;
         return reason.attachTo(
                 switch (code[0].toUpperCase(Locale.ROOT)) {

@@ -3,6 +3,7 @@ package io.github.reactiveraft.transport.rsocket.internal.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.internal.FailureReason;
 import io.github.reactiveraft.api.internal.compat.LegacyOverload;
 import org.junit.jupiter.api.Test;
 
@@ -26,5 +27,17 @@ class OverloadTextTest {
                 .isInstanceOf(RaftException.Overloaded.class)
                 .hasMessage("n1: is full")
                 .matches(failure -> !LegacyOverload.is(failure));
+    }
+
+    @Test
+    void refusalForALongWaitKeepsItsReasonAndItsTicket() {
+        RaftException shed = FailureReason.LONG_WAIT.attachTo(new RaftException.Overloaded("waits"));
+
+        RaftException decoded = ClientErrors.decode("n1", ClientErrors.text(shed, true), null);
+
+        assertThat(decoded).isInstanceOf(RaftException.Overloaded.class);
+        assertThat(FailureReason.of(decoded)).isEqualTo(FailureReason.LONG_WAIT);
+        assertThat(LegacyOverload.is(decoded)).isFalse();
+        assertThat(ClientErrors.text(shed, false)).isEqualTo("OVERLOADED waits");
     }
 }
