@@ -95,7 +95,8 @@ spec:
               [ "${POD##*-}" -lt 3 ] || { join=--join; peers=$peers,$POD=$POD.counter-members:7001; }
               exec java -Djava.security.properties=/etc/counter/dns.security -jar /opt/counter/counter.jar node \
                 --node "$POD" --listen 0.0.0.0:7001 --http 0.0.0.0:8080 --members "$peers" $join --strict-bootstrap \
-                --readmit-empty-members --directory /var/lib/counter/data --tls "/etc/counter/$POD" --admin admin
+                --readmit-empty-members --directory /var/lib/counter/data --tls "/etc/counter/$POD" --admin admin \
+                --max-queue-time 1s
           ports:
             - {name: raft, containerPort: 7001}
             - {name: http, containerPort: 8080}

@@ -102,7 +102,7 @@ spec:
               exec java -Djava.security.properties=/etc/raft/dns.security -jar /opt/raft/raft-server.jar node \
                 --node "$POD" --listen 0.0.0.0:7001 --http 0.0.0.0:8080 --members "$peers" $join --strict-bootstrap \
                 --readmit-empty-members --directory /var/lib/raft/data --tls "/etc/raft/$POD" --admin admin \
-                $zone $OPTIONS
+                --max-queue-time 1s $zone $OPTIONS
           ports:
             - {name: raft, containerPort: 7001}
             - {name: http, containerPort: 8080}

@@ -4,6 +4,7 @@ raft:
   members: n1=127.0.0.1:7001
   directory: target/sequences/single
   strict-bootstrap: true
+  max-queue-time: 2s
 
 server.address: 127.0.0.1
 management.endpoints.web.exposure.include: health, metrics, raft

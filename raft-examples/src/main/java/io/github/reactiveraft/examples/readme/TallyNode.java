@@ -46,7 +46,9 @@ public final class TallyNode {
                 "directory",
                 "data/" + name,
                 "strict-bootstrap",
-                "true"));
+                "true",
+                "max-queue-time",
+                "1s"));
 
         return config.server(new Tally()).start();
     }

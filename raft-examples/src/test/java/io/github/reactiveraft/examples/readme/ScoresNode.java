@@ -22,7 +22,8 @@ final class ScoresNode {
                 "node", "n1",
                 "members", "n1=10.0.0.1:7001,n2=10.0.0.2:7001,n3=10.0.0.3:7001",
                 "directory", "/var/lib/scores",
-                "strict-bootstrap", "true"));
+                "strict-bootstrap", "true",
+                "max-queue-time", "1s"));
 
         var starting = config.server(Scores.SERVICE.machine()).start();
         // end
