@@ -175,6 +175,7 @@ class NodeConfigTest {
             probation=1h                      | --probation is not valid: it takes 0, for none, or 1 s to 15 minutes
             probation=30                      | --probation is not valid: '30' is no duration
             hand-over-when-slow=maybe         | --hand-over-when-slow is not valid
+            max-queue-time=1ms                | --max-queue-time is not valid: it takes 0, for no limit, or 50 ms
             segment-bytes=1                   | --segment-bytes is not valid
             connect-timeout=1ms               | --connect-timeout is not valid
             reconnect-backoff=2s              | --reconnect-backoff is not valid

@@ -1,7 +1,5 @@
 package io.github.reactiveraft.test.chaos.dense;
 
-import java.util.Collections;
-import java.util.List;
 import io.github.reactiveraft.api.RaftLimits;
 import io.github.reactiveraft.api.RaftTiming;
 import io.github.reactiveraft.api.SessionPolicy;
@@ -12,6 +10,8 @@ import io.github.reactiveraft.test.sim.CodeTimes;
 import io.github.reactiveraft.test.sim.NetworkModel;
 import io.github.reactiveraft.test.sim.Simulation;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
@@ -19,6 +19,7 @@ import java.util.random.RandomGenerator;
  *
  * @param roundTrip between any two processes, apart from the delays that come and go
  * @param perSecond how many operations all callers begin together
+ * @param maxQueueTime zero for no limit
  * @param isExtreme whether the internal limits may have values at which only safety is promised
  */
 public record DensePlan(
@@ -32,6 +33,7 @@ public record DensePlan(
         SessionPolicy sessions,
         SnapshotPolicy snapshots,
         CodeTimes codeTimes,
+        Duration maxQueueTime,
         boolean isExtreme) {
     /** The load runs without a disturbance for so long. */
     static final Duration CALM = Duration.ofSeconds(2);
@@ -64,11 +66,13 @@ public record DensePlan(
                 SessionPolicy.defaults()
                         .withRequestTimeout(Duration.ofMillis(any(random, 200, 2_000, 10_000)))
                         .withTimeout(any(
-                                random, shortSession,
+                                random,
+                                shortSession,
                                 SessionPolicy.defaults().timeout(),
                                 SessionPolicy.defaults().timeout())),
                 new SnapshotPolicy(any(random, 300, 2_000, 100_000), Long.MAX_VALUE, any(random, 0, 50, 5_000)),
                 SlowCode.draw(random, perSecond, timing),
+                heartbeat.multipliedBy(any(Simulation.ofSeed(seed).random("dense queue time"), 0, 0, 0, 0, 5, 10)),
                 random.nextInt(4) == 0);
     }
 
@@ -100,6 +104,7 @@ public record DensePlan(
                 .network(NetworkModel.reliable().withCarriage(carriage).withSilence(NetworkModel.Silence.REFUSED))
                 .disks(StorageSettings.defaults().withSegmentBytes(128 * KIB))
                 .snapshots(snapshots)
+                .maxQueueTime(maxQueueTime)
                 .settings(settings -> settings.limits(limits)
                         .timing(timing.heartbeat(), timing.electionTimeoutMin(), timing.electionTimeoutMax())
                         .sessions(sessions)
