@@ -29,8 +29,8 @@ import reactor.core.publisher.Mono;
  *
  * <p>Each node needs its own instance. The node calls the methods one at a time on its event loop, so they must not
  * block, and the state needs no locks. There are two exceptions: the streams of {@link #snapshot} and {@link #restore}
- * run on another thread, and {@link #validate}, {@link #isUrgent} and the methods of {@link Codecs} can be called on any thread. If your
- * state machine has to block, for example on a database, implement {@link BlockingStateMachine} or
+ * run on another thread, and {@link #validate}, {@link #isUrgent} and the methods of {@link Codecs} can be called on
+ * any thread. If your state machine has to block, for example on a database, implement {@link BlockingStateMachine} or
  * {@link FileStateMachine}.
  *
  * @param <C> commands, which change the state

@@ -1,6 +1,5 @@
 package io.github.reactiveraft.core;
 
-import io.github.reactiveraft.core.runtime.internal.group.QueueTime;
 import io.github.reactiveraft.api.CheckpointCodec;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftSettings;
@@ -31,6 +30,7 @@ import io.github.reactiveraft.core.host.internal.replica.TurnQueue;
 import io.github.reactiveraft.core.runtime.IoLane;
 import io.github.reactiveraft.core.runtime.RunningNode;
 import io.github.reactiveraft.core.runtime.StepObserver;
+import io.github.reactiveraft.core.runtime.internal.group.QueueTime;
 import io.github.reactiveraft.core.storage.HostStorage;
 import io.github.reactiveraft.core.storage.internal.file.StorageErrors;
 import io.github.reactiveraft.core.storage.internal.journal.HostJournal;

@@ -1,6 +1,5 @@
 package io.github.reactiveraft.core;
 
-import java.time.Duration;
 import io.github.reactiveraft.api.CheckpointCodec;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.spi.LogStorage;
@@ -11,6 +10,7 @@ import io.github.reactiveraft.core.runtime.internal.group.GroupHost;
 import io.github.reactiveraft.core.runtime.internal.group.LeaderPolicy;
 import io.github.reactiveraft.core.runtime.internal.identity.ClusterOptions;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;

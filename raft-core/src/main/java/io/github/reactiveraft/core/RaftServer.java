@@ -1,6 +1,5 @@
 package io.github.reactiveraft.core;
 
-import io.github.reactiveraft.core.runtime.internal.group.QueueTime;
 import io.github.reactiveraft.api.BlockingStateMachine;
 import io.github.reactiveraft.api.CheckpointCodec;
 import io.github.reactiveraft.api.FileStateMachine;
@@ -29,6 +28,7 @@ import io.github.reactiveraft.core.runtime.internal.group.HandlerThreads;
 import io.github.reactiveraft.core.runtime.internal.group.MachineThreads;
 import io.github.reactiveraft.core.runtime.internal.group.MachineUse;
 import io.github.reactiveraft.core.runtime.internal.group.ProcessHeap;
+import io.github.reactiveraft.core.runtime.internal.group.QueueTime;
 import io.github.reactiveraft.core.runtime.internal.history.ForcedRecovery;
 import io.github.reactiveraft.core.runtime.internal.identity.StoredBinding;
 import io.github.reactiveraft.core.runtime.internal.log.LogMemberships;
@@ -287,7 +287,15 @@ public final class RaftServer<C, Q, R> {
         if (!(machine instanceof BlockingStateMachine)) {
             return start(
                     parts,
-                    GroupContext.of(parts, MachineThreads.LOOP, setup.host, use, handlers, heap, setup.maxQueueTime, setup.leaders),
+                    GroupContext.of(
+                            parts,
+                            MachineThreads.LOOP,
+                            setup.host,
+                            use,
+                            handlers,
+                            heap,
+                            setup.maxQueueTime,
+                            setup.leaders),
                     new MachineFiles.Places(parts.loop(), parts.io(), setup.temporary),
                     schedulers.end());
         }

@@ -1,6 +1,5 @@
 package io.github.reactiveraft.core.runtime;
 
-import io.github.reactiveraft.core.runtime.internal.group.QueueTime;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftLimits;
 import io.github.reactiveraft.api.RaftSettings;
@@ -24,6 +23,7 @@ import io.github.reactiveraft.core.runtime.internal.group.MachineUse;
 import io.github.reactiveraft.core.runtime.internal.group.OneWayPeers;
 import io.github.reactiveraft.core.runtime.internal.group.Probations;
 import io.github.reactiveraft.core.runtime.internal.group.ProcessHeap;
+import io.github.reactiveraft.core.runtime.internal.group.QueueTime;
 import io.github.reactiveraft.core.runtime.internal.group.SpeedMeter;
 import io.github.reactiveraft.core.runtime.internal.log.LogCache;
 import io.github.reactiveraft.core.runtime.internal.loop.Throttle;

@@ -1,11 +1,11 @@
 package io.github.reactiveraft.test.sim;
 
-import io.github.reactiveraft.core.runtime.internal.group.QueueTime;
 import io.github.reactiveraft.api.FileStateMachine;
 import io.github.reactiveraft.api.RaftSettings;
 import io.github.reactiveraft.api.SnapshotPolicy;
 import io.github.reactiveraft.api.spi.LogStorage;
 import io.github.reactiveraft.core.runtime.internal.group.LeaderPolicy;
+import io.github.reactiveraft.core.runtime.internal.group.QueueTime;
 import io.github.reactiveraft.core.storage.MemoryStorage;
 import io.github.reactiveraft.core.storage.StorageSettings;
 import java.nio.file.Path;

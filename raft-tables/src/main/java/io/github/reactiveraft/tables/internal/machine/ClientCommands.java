@@ -26,11 +26,7 @@ public final class ClientCommands {
     private static final Handler<Transaction> TARGET = handler(BuiltIn.Target.class, (target, tx) -> null);
 
     private static final Map<String, Handler<Transaction>> BUILT_IN = Stream.of(
-                    handler(BuiltIn.Claim.class, ConsumerCommands::claim),
-                    ACKNOWLEDGE,
-                    SETTLE,
-                    REPORT,
-                    TARGET)
+                    handler(BuiltIn.Claim.class, ConsumerCommands::claim), ACKNOWLEDGE, SETTLE, REPORT, TARGET)
             .collect(Collectors.toUnmodifiableMap(Handler::name, handler -> handler));
 
     private ClientCommands() {}

@@ -1,6 +1,5 @@
 package io.github.reactiveraft.tables.internal.machine;
 
-import io.github.reactiveraft.tables.internal.json.Json;
 import io.github.reactiveraft.api.ApplyContext;
 import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.Codec;
@@ -11,6 +10,7 @@ import io.github.reactiveraft.api.Wakeup;
 import io.github.reactiveraft.api.session.LibraryFeature;
 import io.github.reactiveraft.tables.ServiceMessage;
 import io.github.reactiveraft.tables.Transaction;
+import io.github.reactiveraft.tables.internal.json.Json;
 import io.github.reactiveraft.tables.internal.json.RecordType;
 import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
 import io.github.reactiveraft.tables.internal.protocol.JsonMessage;

@@ -1,6 +1,5 @@
 package io.github.reactiveraft.core.runtime.internal.client;
 
-import io.github.reactiveraft.core.runtime.internal.group.QueueTime;
 import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.CommandVersions;
 import io.github.reactiveraft.api.NodeId;
@@ -31,6 +30,7 @@ import io.github.reactiveraft.core.runtime.internal.forwarding.LeaderForwarding;
 import io.github.reactiveraft.core.runtime.internal.group.BatchRoom;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.group.HeapAccount;
+import io.github.reactiveraft.core.runtime.internal.group.QueueTime;
 import io.github.reactiveraft.core.runtime.internal.loop.RaftLoop;
 import io.github.reactiveraft.core.runtime.internal.loop.StatusPublisher;
 import io.github.reactiveraft.core.runtime.internal.proposal.CommandAdmission;
@@ -263,7 +263,8 @@ public final class ClientFrontend<C, Q, R> {
 
     private Mono<Bytes> propose(@Nullable Ticket ticket, Bytes payload, PayloadCodec limited) {
         Proposal proposal = proposal(ticket, payload);
-        Mono<R> submission = proposals.submit(proposal, () -> admission.admit(ticket, payload), admission.refusalForLongWait(payload));
+        Mono<R> submission = proposals.submit(
+                proposal, () -> admission.admit(ticket, payload), admission.refusalForLongWait(payload));
         return versions.before(validator.requireValid(payload), observer.proposal(submission))
                 .map(result -> limited.encodeDone(resultCodec, result));
     }

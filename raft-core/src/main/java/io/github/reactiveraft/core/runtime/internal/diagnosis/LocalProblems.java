@@ -1,6 +1,5 @@
 package io.github.reactiveraft.core.runtime.internal.diagnosis;
 
-import io.github.reactiveraft.core.runtime.internal.group.QueueTime;
 import io.github.reactiveraft.api.Diagnosis;
 import io.github.reactiveraft.api.Health.Readiness;
 import io.github.reactiveraft.api.LeaderExecution;
@@ -11,6 +10,7 @@ import io.github.reactiveraft.api.session.ProblemCode;
 import io.github.reactiveraft.api.spi.StorageException;
 import io.github.reactiveraft.core.protocol.RaftView;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
+import io.github.reactiveraft.core.runtime.internal.group.QueueTime;
 import io.github.reactiveraft.core.runtime.internal.monitor.NodeHealth;
 import java.time.Duration;
 import java.util.ArrayList;

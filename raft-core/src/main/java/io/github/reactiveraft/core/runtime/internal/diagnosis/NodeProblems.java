@@ -26,8 +26,8 @@ public final class NodeProblems {
             EnumSet.of(ProblemCode.TASK_FAILING, ProblemCode.NO_SPACE, ProblemCode.HEAP_FULL);
 
     /** Restarts may repair these, and a rolling restart waits for healthy diagnoses. So only the sentence has them. */
-    private static final Set<ProblemCode> MENTIONED =
-            EnumSet.of(ProblemCode.QUOTA_FULL, ProblemCode.HANDLER_DISABLED, ProblemCode.SLOW_MEMBER, ProblemCode.LONG_WAIT);
+    private static final Set<ProblemCode> MENTIONED = EnumSet.of(
+            ProblemCode.QUOTA_FULL, ProblemCode.HANDLER_DISABLED, ProblemCode.SLOW_MEMBER, ProblemCode.LONG_WAIT);
 
     private final NodeFacts facts;
     private final List<Problem> all;
@@ -86,7 +86,9 @@ public final class NodeProblems {
 
     private Diagnosis named(Optional<Tree> first) {
         if (first.isEmpty()) {
-            List<Problem> mentioned = all.stream().filter(problem -> MENTIONED.contains(problem.code())).toList();
+            List<Problem> mentioned = all.stream()
+                    .filter(problem -> MENTIONED.contains(problem.code()))
+                    .toList();
             String rest = mentioned.stream()
                     .filter(problem -> problem.equals(mentioned.get(0)) || problem.code() == ProblemCode.LONG_WAIT)
                     .map(problem -> ". " + problem.sentence())

@@ -1,10 +1,11 @@
 package io.github.reactiveraft.core.runtime.internal.group;
 
-import java.util.concurrent.atomic.AtomicInteger;
 import java.time.Duration;
 import java.util.LinkedHashSet;
-import java.util.function.LongSupplier;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongSupplier;
+
 /**
  * Knows how long the oldest unanswered command of a node has waited, and decides whether that is too long to admit new
  * ones (ADR 0085). A command counts until its attempt ends, also if its caller has left. Commands that arrive at about

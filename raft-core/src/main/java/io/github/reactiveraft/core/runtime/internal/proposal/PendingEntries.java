@@ -1,11 +1,11 @@
 package io.github.reactiveraft.core.runtime.internal.proposal;
 
-import org.jspecify.annotations.Nullable;
-import java.util.function.Supplier;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.model.Proposal;
 import io.github.reactiveraft.core.replicated.Applied;
 import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import reactor.core.Disposable;
 
 /**

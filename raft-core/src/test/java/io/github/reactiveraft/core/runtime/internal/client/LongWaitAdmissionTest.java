@@ -1,19 +1,21 @@
 package io.github.reactiveraft.core.runtime.internal.client;
 
-import io.github.reactiveraft.core.runtime.Adder;
-import io.github.reactiveraft.api.spi.BatchItem;
-import io.github.reactiveraft.api.model.Bytes;
-import io.github.reactiveraft.api.Codec;
-import reactor.core.Disposable;
-import java.time.Duration;
-import java.util.List;
-import reactor.core.publisher.Mono;
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Test;
-import io.github.reactiveraft.api.model.Ticket;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.RaftException.OutcomeUnknown;
 import io.github.reactiveraft.api.RaftException.Overloaded;
+import io.github.reactiveraft.api.model.Bytes;
+import io.github.reactiveraft.api.model.Ticket;
+import io.github.reactiveraft.api.spi.BatchItem;
+import io.github.reactiveraft.core.runtime.Adder;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import reactor.core.Disposable;
+import reactor.core.publisher.Mono;
+
 /** Which commands a node refuses while one has waited longer than its {@code max-queue-time}. */
 class LongWaitAdmissionTest extends FrontendFixture {
 

@@ -1,17 +1,19 @@
 package io.github.reactiveraft.core.runtime.internal.group;
 
-import java.util.ArrayList;
-import java.util.concurrent.atomic.AtomicLong;
-import java.time.Duration;
-import java.util.stream.IntStream;
-import java.util.List;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.SplittableRandom;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
 /** How long the oldest unanswered command has waited, and when that is too long. */
 class QueueTimeTest {
 
@@ -92,7 +94,8 @@ class QueueTimeTest {
                 waiting.remove(random.nextInt(waiting.size())).answer().run();
             }
 
-            Duration exact = Duration.ofNanos(waiting.isEmpty() ? 0 : nanos - waiting.get(0).since());
+            Duration exact = Duration.ofNanos(
+                    waiting.isEmpty() ? 0 : nanos - waiting.get(0).since());
             assertThat(queue.longest()).isBetween(exact.minusMillis(10), exact);
         }
     }
