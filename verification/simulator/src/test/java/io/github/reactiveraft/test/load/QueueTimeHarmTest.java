@@ -31,6 +31,13 @@ class QueueTimeHarmTest {
         require(LIMIT.run(Application.nodes(), hardship, 3));
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void onAServiceAndOnHosts(Hardship hardship) {
+        require(LIMIT.run(Application.service(), hardship, 1));
+        require(LIMIT.run(Application.hosts(), hardship, 1));
+    }
+
     @Tag("sweep")
     @ParameterizedTest
     @EnumSource
