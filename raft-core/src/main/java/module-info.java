@@ -27,6 +27,8 @@ open module io.github.reactiveraft.core {
             io.github.reactiveraft.test;
     exports io.github.reactiveraft.core.runtime.internal.group to
             io.github.reactiveraft.test;
+    exports io.github.reactiveraft.core.runtime.internal.leadership to
+            io.github.reactiveraft.test;
     exports io.github.reactiveraft.core.runtime.internal.log to
             io.github.reactiveraft.test;
     exports io.github.reactiveraft.core.internal.files to

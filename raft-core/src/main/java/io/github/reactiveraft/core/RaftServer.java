@@ -133,9 +133,10 @@ public final class RaftServer<C, Q, R> {
     }
 
     /**
-     * Sets the length of a member's first probation; default 30 s. A member that was slow, or was lost as the leader,
-     * gets the leadership neither by a preference nor by the hosts' balancing for this time, and is the last choice as
-     * a successor. Each further failure doubles the time, up to 15 minutes. Set the same on all members.
+     * Sets the length of a member's first probation. A member that was slow, or was lost as the leader, gets the
+     * leadership neither by a preference nor by the hosts' balancing for this time, and is a late choice as a
+     * successor. Each further failure doubles the time, up to 15 minutes. If this is not set, the time is 30 s, and a
+     * first loss starts no probation. Set the same on all members.
      *
      * @param first 1 s to 15 minutes, or zero for no probations
      * @throws IllegalArgumentException if it is out of range
@@ -145,7 +146,7 @@ public final class RaftServer<C, Q, R> {
     }
 
     /**
-     * Sets whether a leader hands over if it is much slower than the others, or far from them; default true. With
+     * Sets whether a leader hands over if commits would take half the time with another member; default true. With
      * false, a slow member is still reported, but its slowness has no effect on who leads, and causes no
      * {@link #probation}. Set the same on all members.
      */
@@ -287,15 +288,7 @@ public final class RaftServer<C, Q, R> {
         if (!(machine instanceof BlockingStateMachine)) {
             return start(
                     parts,
-                    GroupContext.of(
-                            parts,
-                            MachineThreads.LOOP,
-                            setup.host,
-                            use,
-                            handlers,
-                            heap,
-                            setup.maxQueueTime,
-                            setup.leaders),
+                    GroupContext.of(parts, MachineThreads.LOOP, setup.host, use, handlers, heap, setup.maxQueueTime),
                     new MachineFiles.Places(parts.loop(), parts.io(), setup.temporary),
                     schedulers.end());
         }
@@ -303,7 +296,7 @@ public final class RaftServer<C, Q, R> {
         MachineThreads threads = new BlockingThreads(parts.loop(), own.state(), own.queries(), parts.time());
         return start(
                 parts,
-                GroupContext.of(parts, threads, setup.host, use, handlers, heap, setup.maxQueueTime, setup.leaders),
+                GroupContext.of(parts, threads, setup.host, use, handlers, heap, setup.maxQueueTime),
                 new MachineFiles.Places(own.state(), own.files(), setup.temporary),
                 own.end().then(schedulers.end()));
     }
@@ -363,7 +356,7 @@ public final class RaftServer<C, Q, R> {
     private Mono<RaftNode<C, Q, R>> start(
             NodeParts parts, Recovered recovered, ClusterBindingState binding, GroupContext group) {
         try {
-            return new RunningNode<>(parts, recovered, binding, machine, group).start();
+            return new RunningNode<>(parts, recovered, binding, machine, group, setup.leaders).start();
         } catch (Throwable thrown) {
             return Mono.error(fatal(thrown));
         }

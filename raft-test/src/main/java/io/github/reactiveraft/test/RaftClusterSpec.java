@@ -163,8 +163,9 @@ public final class RaftClusterSpec {
     }
 
     /**
-     * Sets the length of a first probation on all nodes or hosts; default 30 s. With zero, a preferred leader gets the
-     * leadership back soon after a crash. See {@link io.github.reactiveraft.core.RaftServer#probation}.
+     * Sets the length of a first probation on all nodes or hosts. If it is not set, a preferred leader gets the
+     * leadership back soon after its first crash, and with zero after each. See
+     * {@link io.github.reactiveraft.core.RaftServer#probation}.
      *
      * @throws IllegalArgumentException from {@link RaftCluster#simulated} if it is out of range
      */

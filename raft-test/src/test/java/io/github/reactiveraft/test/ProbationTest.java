@@ -10,9 +10,28 @@ import java.util.function.Consumer;
 /** A member that was lost as the leader gets the leadership back only after a time, which grows with each loss. */
 class ProbationTest {
 
+    private static final Duration FIRST = Duration.ofSeconds(30);
+
+    @Seeds(2)
+    void firstCrashStartsNoProbationUnlessThatIsSet(RaftClusters clusters) {
+        RaftCluster<Long, String, Long> cluster = withPreferredLeader(clusters);
+        var preferred = cluster.leader();
+        List<Long> waits = new ArrayList<>();
+
+        for (int crash = 0; crash < 3; crash++) {
+            cluster.crash(preferred);
+            cluster.advance(Duration.ofSeconds(2));
+            cluster.restart(preferred);
+            waits.add((2 + secondsUntilItLeads(cluster, preferred)) / 10);
+            cluster.advance(Duration.ofSeconds(10));
+        }
+
+        assertThat(waits).containsExactly(0L, 3L, 6L);
+    }
+
     @Seeds(2)
     void probationDoublesWithEachLoss(RaftClusters clusters) {
-        RaftCluster<Long, String, Long> cluster = withPreferredLeader(clusters);
+        RaftCluster<Long, String, Long> cluster = withPreferredLeader(clusters, spec -> spec.probation(FIRST));
         var preferred = cluster.leader();
 
         List<Long> waits = new ArrayList<>();
@@ -28,7 +47,7 @@ class ProbationTest {
 
     @Seeds(2)
     void probationSurvivesAChangeOfTheLeaderAndARestartOfTheMember(RaftClusters clusters) {
-        RaftCluster<Long, String, Long> cluster = withPreferredLeader(clusters);
+        RaftCluster<Long, String, Long> cluster = withPreferredLeader(clusters, spec -> spec.probation(FIRST));
         var preferred = cluster.leader();
         cluster.crash(preferred);
         cluster.advance(Duration.ofSeconds(3));
@@ -44,7 +63,7 @@ class ProbationTest {
 
     @Seeds(2)
     void orderlyRestartIsNoFailure(RaftClusters clusters) {
-        RaftCluster<Long, String, Long> cluster = withPreferredLeader(clusters);
+        RaftCluster<Long, String, Long> cluster = withPreferredLeader(clusters, spec -> spec.probation(FIRST));
         var preferred = cluster.leader();
 
         for (int restart = 0; restart < 3; restart++) {
@@ -57,7 +76,7 @@ class ProbationTest {
 
     @Seeds(3)
     void orderlyStopIsNoFailureEvenIfItsHandoverFails(RaftClusters clusters) {
-        RaftCluster<Long, String, Long> cluster = withPreferredLeader(clusters);
+        RaftCluster<Long, String, Long> cluster = withPreferredLeader(clusters, spec -> spec.probation(FIRST));
         var preferred = cluster.leader();
         var followers = cluster.followers();
         followers.forEach(cluster::stallDisk);

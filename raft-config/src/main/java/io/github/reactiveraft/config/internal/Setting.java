@@ -79,7 +79,7 @@ public enum Setting {
     PROBATION(
             DURATION,
             "30s",
-            "How long a member that has failed as a leader is at first given no leadership, or 0 for no probations."),
+            "How long a failed leader is at first given no leadership, or 0. If unset, one crash is forgiven."),
     HAND_OVER_WHEN_SLOW(FLAG, "on", "Whether a slow or far leader hands over. If not, a slow member is only reported."),
 
     SNAPSHOT_ENTRIES(COUNT, "100000", "After how many entries to take a snapshot and delete the log before it."),

@@ -29,6 +29,7 @@ import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.group.MachineThreads;
 import io.github.reactiveraft.core.runtime.internal.identity.ClusterOptions;
 import io.github.reactiveraft.core.runtime.internal.identity.StoredBinding;
+import io.github.reactiveraft.core.runtime.internal.leadership.LeaderPolicy;
 import io.github.reactiveraft.core.runtime.internal.loop.StatusPublisher;
 import io.github.reactiveraft.core.runtime.internal.member.MembershipRequests;
 import io.github.reactiveraft.core.runtime.internal.node.GroupControl;
@@ -64,7 +65,8 @@ public final class RunningNode<C, Q, R> implements RaftNode<C, Q, R> {
                 recovered,
                 StoredBinding.read(parts, recovered, ClusterOptions.DEFAULTS),
                 machine,
-                GroupContext.of(parts, MachineThreads.LOOP));
+                GroupContext.of(parts, MachineThreads.LOOP),
+                LeaderPolicy.DEFAULTS);
     }
 
     /**
@@ -78,12 +80,13 @@ public final class RunningNode<C, Q, R> implements RaftNode<C, Q, R> {
             Recovered recovered,
             ClusterBindingState binding,
             StateMachine<C, Q, R> machine,
-            GroupContext context) {
+            GroupContext context,
+            LeaderPolicy leaders) {
         id = parts.self();
         group = parts.settings().group();
         codecs = machine;
         failing = context.failing();
-        host = new NodeHost<>(parts, recovered, binding, machine, context, LoggerFactory.getILoggerFactory());
+        host = new NodeHost<>(parts, recovered, binding, machine, context, leaders, LoggerFactory.getILoggerFactory());
         runtime = host.group();
         frontend = runtime.frontend();
     }

@@ -17,14 +17,14 @@ import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.group.GroupHost;
 import io.github.reactiveraft.core.runtime.internal.group.GroupStorage;
 import io.github.reactiveraft.core.runtime.internal.group.HeapAccount;
-import io.github.reactiveraft.core.runtime.internal.group.LeaderPolicy;
 import io.github.reactiveraft.core.runtime.internal.group.MachineThreads;
 import io.github.reactiveraft.core.runtime.internal.group.MachineUse;
 import io.github.reactiveraft.core.runtime.internal.group.OneWayPeers;
-import io.github.reactiveraft.core.runtime.internal.group.Probations;
 import io.github.reactiveraft.core.runtime.internal.group.ProcessHeap;
 import io.github.reactiveraft.core.runtime.internal.group.QueueTime;
 import io.github.reactiveraft.core.runtime.internal.group.SpeedMeter;
+import io.github.reactiveraft.core.runtime.internal.leadership.LeaderPolicy;
+import io.github.reactiveraft.core.runtime.internal.leadership.Succession;
 import io.github.reactiveraft.core.runtime.internal.log.LogCache;
 import io.github.reactiveraft.core.runtime.internal.loop.Throttle;
 import io.github.reactiveraft.core.runtime.internal.peer.PeerClient;
@@ -78,7 +78,7 @@ public final class Bench {
     };
 
     public final SpeedMeter speed = new SpeedMeter(time);
-    public final Probations probations = new Probations(time, LeaderPolicy.DEFAULTS);
+    public final Succession succession = new Succession(time, LeaderPolicy.DEFAULTS);
 
     public NodeParts parts() {
         return new NodeParts(group().settings(), transport(), storage, loop, io, time, random, observer);
@@ -102,8 +102,7 @@ public final class Bench {
                 new OneWayPeers(),
                 new HeapAccount(ProcessHeap.simulated()),
                 new QueueTime(time::nanos, maxQueueTime),
-                speed,
-                probations);
+                speed);
     }
 
     public GroupStorage groupStorage() {

@@ -67,7 +67,7 @@ class ReadmeTest {
 
     @Test
     void readmeShowsWhatItTakes() throws IOException {
-        assertThat(snippets(README)).containsExactly("counter", "test", "appends");
+        assertThat(snippets(README)).containsExactly("counter", "test", "timer", "votes", "appends");
         assertThat(snippets(DOCS.resolve("develop/testing.md")))
                 .containsExactly(
                         "test",

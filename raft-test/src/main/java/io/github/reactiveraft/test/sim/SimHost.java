@@ -6,6 +6,7 @@ import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.api.host.GroupId;
 import io.github.reactiveraft.api.host.RaftHost;
 import io.github.reactiveraft.core.HostServer;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -75,11 +76,12 @@ public final class SimHost extends SimMachine {
                 .random(fresh.random("node"))
                 .memory(MEMORY_BYTES)
                 .warmUp(false)
-                .probation(cluster.spec.leaders().firstProbation())
                 .handOverWhenSlow(cluster.spec.leaders().handsOverWhenSlow())
                 .observe(
                         cluster.catalog().observer(id(), fresh.time()),
                         group -> cluster.group(group).observer(id(), fresh.time()));
+        Duration probation = cluster.spec.leaders().probation();
+        server = probation == null ? server : server.probation(probation);
         for (var kind : kinds.entrySet()) {
             server = server.kind(kind.getKey(), group -> machine(fresh, group, kind.getValue()));
         }

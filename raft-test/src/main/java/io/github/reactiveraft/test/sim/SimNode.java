@@ -13,6 +13,7 @@ import io.github.reactiveraft.core.protocol.Event;
 import io.github.reactiveraft.core.protocol.RaftView;
 import io.github.reactiveraft.core.runtime.StepObserver;
 import io.github.reactiveraft.test.replicas.TemporaryStores;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashSet;
@@ -66,13 +67,14 @@ final class SimNode<C, Q, R> extends SimMachine {
 
     @Override
     void runIn(SimProcess fresh) {
-        fresh.schedule(server())
+        RaftServer<C, Q, R> server = server();
+        Duration probation = cluster.spec.leaders().probation();
+        fresh.schedule(probation == null ? server : server.probation(probation))
                 .transport(cluster.network().transport(fresh, id()))
                 .storage(group.storage(id(), disk.storage(), fresh::beforeWrite))
                 .time(fresh.time())
                 .maxQueueTime(cluster.spec.maxQueueTime())
                 .maxFeatureLevel(cluster.spec.maxFeatureLevel())
-                .probation(cluster.spec.leaders().firstProbation())
                 .handOverWhenSlow(cluster.spec.leaders().handsOverWhenSlow())
                 .random(random(fresh))
                 .observe(new Observer(group.observer(id(), fresh.time())))

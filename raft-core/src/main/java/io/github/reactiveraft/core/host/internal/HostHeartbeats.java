@@ -198,8 +198,10 @@ final class HostHeartbeats {
         if (replica != null
                 && replica.view().role() == Role.LEADER
                 && replica.view().term() == transfer.term()
-                // The planner hears of a failure a moment later.
-                && !replica.control().context().probations().isAvoided(transfer.to())) {
+                // The planner knows only what holds for all groups, and hears of it a moment later.
+                && replica.control()
+                        .succession()
+                        .mayLead(transfer.to(), replica.view().membership())) {
             loop.attempt(
                     "transfer " + replica.group(),
                     replica.node()

@@ -35,7 +35,7 @@ import io.github.reactiveraft.core.runtime.IoLane;
 import io.github.reactiveraft.core.runtime.RunningNode;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.group.OneWayPeers;
-import io.github.reactiveraft.core.runtime.internal.group.Probations;
+import io.github.reactiveraft.core.runtime.internal.leadership.Succession;
 import io.github.reactiveraft.core.runtime.internal.loop.RaftLoop;
 import io.github.reactiveraft.core.storage.internal.journal.HostJournal;
 import java.io.UncheckedIOException;
@@ -65,7 +65,7 @@ public final class HostRuntime implements RaftHost {
     private final HostProblems problems;
     private final SyncSchedule schedule;
     private final HostClient client;
-    private final Probations probations;
+    private final Succession succession;
     private final Sinks.Many<ClusterView> views = Sinks.many().replay().latest();
     private final Disposable.Swap subscription = Disposables.swap();
     private volatile ClusterView view = ClusterView.EMPTY;
@@ -85,9 +85,15 @@ public final class HostRuntime implements RaftHost {
         loop = new HostLoop(parts, context.loop());
         budgets = new HostBudgets(parts.memoryBytes(), context.heap().process(), context.loop());
         heaps = new HostHeaps(parts.self(), context.heap().process());
-        probations = context.probations();
+        succession = node.control().succession();
         OneWayPeers oneWay = new OneWayPeers();
-        replicas = new Replicas(parts, loop, budgets, heaps, new HostedReplica.Shared(oneWay, context), found.groups());
+        replicas = new Replicas(
+                parts,
+                loop,
+                budgets,
+                heaps,
+                new HostedReplica.Shared(oneWay, context.speed(), succession),
+                found.groups());
         heartbeats = new HostHeartbeats(
                 parts, loop, replicas.running(), heaps, oneWay, context.random().nextLong(1, Long.MAX_VALUE / 2));
         sync = new CatalogSync(parts, loop, node, machine::catalog, found.recovered());
@@ -207,7 +213,7 @@ public final class HostRuntime implements RaftHost {
                 catalog(),
                 catalogLoop.view().membership(),
                 heartbeats.reports(),
-                probations.avoided(),
+                succession.avoided(),
                 parts.levels().limitsPreferences());
         if (!latest.equals(view)) {
             view = latest;
@@ -227,7 +233,7 @@ public final class HostRuntime implements RaftHost {
                                 latest,
                                 members,
                                 heartbeats.reports(),
-                                probations.avoidedForLong(),
+                                succession.avoidedForLong(),
                                 parts.levels().limitsPreferences()),
                         name)
                 .encode();
@@ -299,7 +305,7 @@ public final class HostRuntime implements RaftHost {
                         known.catalog(),
                         known.members(),
                         known.reports(),
-                        probations.avoidedForLong(),
+                        succession.avoidedForLong(),
                         known.limitsPreferences()),
                 "");
     }

@@ -22,6 +22,7 @@ import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.group.MachineThreads;
 import io.github.reactiveraft.core.runtime.internal.identity.ClusterOptions;
 import io.github.reactiveraft.core.runtime.internal.identity.StoredBinding;
+import io.github.reactiveraft.core.runtime.internal.leadership.LeaderPolicy;
 import io.github.reactiveraft.core.runtime.internal.node.NodeHost;
 import io.github.reactiveraft.core.storage.MemoryStorage;
 import java.nio.ByteBuffer;
@@ -112,6 +113,7 @@ public final class FailOverWarmUp {
                         StoredBinding.read(parts, recovered, ClusterOptions.DEFAULTS),
                         new Echo(),
                         GroupContext.of(parts, MachineThreads.LOOP),
+                        LeaderPolicy.DEFAULTS,
                         new NOPLoggerFactory())
                 .start();
     }

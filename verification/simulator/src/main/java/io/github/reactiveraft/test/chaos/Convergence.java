@@ -106,10 +106,7 @@ final class Convergence {
     /** Whether a leader takes itself for slow, by evidence that it began to gather before the healing. */
     private boolean goesByOldFigures(int leader) {
         return machines.wasSlowUntilHealed(leader)
-                && cluster.node(leader)
-                        .flatMap(SlownessEvidence::of)
-                        .filter(own -> own.isConfirmed() && own.isOngoing())
-                        .isPresent();
+                && cluster.node(leader).filter(SlownessEvidence::isSlowLeader).isPresent();
     }
 
     /**

@@ -268,7 +268,7 @@ final class Machines {
     /** Ends everything that lasts: whoever can run, runs again. */
     void heal() {
         IntStream.range(0, size())
-                .filter(node -> node(node).flatMap(SlownessEvidence::of).isPresent())
+                .filter(node -> node(node).filter(SlownessEvidence::hasFigures).isPresent())
                 .forEach(slowUntilHealed::add);
         IntStream.range(0, size()).forEach(this::heal);
     }

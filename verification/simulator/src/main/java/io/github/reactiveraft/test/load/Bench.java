@@ -123,7 +123,8 @@ final class Bench {
     Load loadOn(int member) {
         return new Load(
                 simulation(),
-                groups().mapToObj(group -> new Load.Caller(false, group, deployment.local(member, group))).toList(),
+                groups().mapToObj(group -> new Load.Caller(false, group, deployment.local(member, group)))
+                        .toList(),
                 plan.payloadBytes());
     }
 

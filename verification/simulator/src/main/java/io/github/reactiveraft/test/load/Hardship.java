@@ -1,11 +1,12 @@
 package io.github.reactiveraft.test.load;
 
+import io.github.reactiveraft.test.sim.SimLink;
 import java.time.Duration;
-import reactor.core.publisher.Flux;
 import java.util.List;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
-import io.github.reactiveraft.test.sim.SimLink;
+
 /** The faults and the load under which a {@link HarmCheck} compares a cluster with and without a mechanism. */
 public enum Hardship {
     /** A follower in another region has all callers. The delay of its links swells and falls, but they are wide. */
@@ -81,7 +82,8 @@ public enum Hardship {
                 .map(tick -> bench.leader())
                 .distinctUntilChanged()
                 .doOnNext(leader -> bench.members().forEach(member -> relieve(bench, member)))
-                .switchMap(leader -> Mono.just(leader).delayElement(Duration.ofSeconds(bench.plan.between(0, 8)), timers))
+                .switchMap(
+                        leader -> Mono.just(leader).delayElement(Duration.ofSeconds(bench.plan.between(0, 8)), timers))
                 .subscribe(leader -> job.inflict(bench, leader, PER_SECOND), bench.simulation()::fail);
     }
 

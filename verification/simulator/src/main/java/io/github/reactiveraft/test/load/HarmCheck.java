@@ -1,12 +1,13 @@
 package io.github.reactiveraft.test.load;
 
 import io.github.reactiveraft.test.sim.ClusterSpec;
-import java.util.function.Consumer;
-import java.util.stream.IntStream;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.LongStream;
+import java.util.function.Consumer;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+
 /**
  * Compares an adaptive mechanism with the same faults and load without it. By the medians over the seeds, it must make
  * neither the callers' rate nor their 90th percentile more than a fifth worse. Nor may it send the leadership round.
@@ -45,21 +46,25 @@ public record HarmCheck(String mechanism, Consumer<ClusterSpec> on, Consumer<Clu
                 .map(seed -> with.get(seed).leaderChanges() - without.get(seed).leaderChanges())
                 .max()
                 .orElseThrow();
-        report.expect(further <= MOST_FURTHER_LEADERS * (application.isOnHosts() ? 2 : 1), "at most " + further + " more leader changes");
+        report.expect(
+                further <= MOST_FURTHER_LEADERS * (application.isOnHosts() ? 2 : 1),
+                "at most " + further + " more leader changes");
         return report;
     }
 
     private static List<Served> served(
             Application<?, ?, ?> application, Hardship hardship, int seedCount, Consumer<ClusterSpec> choices) {
         return LongStream.rangeClosed(1, seedCount)
-                .mapToObj(seed -> served(new Bench(application, LoadPlan.of(seed).with(choices)), hardship))
+                .mapToObj(
+                        seed -> served(new Bench(application, LoadPlan.of(seed).with(choices)), hardship))
                 .toList();
     }
 
     private static Served served(Bench bench, Hardship hardship) {
         Onlooker onlooker = new Onlooker(bench.deployment);
         Load.Sent sent = hardship.measure(bench);
-        return new Served((double) sent.acknowledgedPercent(), sent.ninetiethOfAcknowledged(), onlooker.leaderChanges());
+        return new Served(
+                (double) sent.acknowledgedPercent(), sent.ninetiethOfAcknowledged(), onlooker.leaderChanges());
     }
 
     private static double median(List<Served> runs, ToDoubleFunction<Served> figure) {

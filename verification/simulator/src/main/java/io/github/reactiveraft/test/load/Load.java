@@ -1,22 +1,24 @@
 package io.github.reactiveraft.test.load;
 
-import reactor.core.publisher.Mono;
-import reactor.util.retry.Retry;
-import java.util.concurrent.TimeoutException;
-import java.util.function.UnaryOperator;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.test.sim.Simulation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import reactor.core.Disposable;
+import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
+import reactor.util.retry.Retry;
 
-/** Sends commands through its callers in turn, and records when each was acknowledged. Unless the callers
- * are {@link #impatient}, nothing is tried again. */
+/**
+ * Sends commands through its callers in turn, and records when each was acknowledged. Unless the callers are
+ * {@link #impatient}, nothing is tried again.
+ */
 final class Load {
 
     private static final long NEVER = Long.MAX_VALUE;
@@ -28,7 +30,7 @@ final class Load {
     private final String filler;
     private final List<Call> calls = new ArrayList<>();
     private long acknowledgedCount;
- private UnaryOperator<Mono<?>> patience = call -> call;
+    private UnaryOperator<Mono<?>> patience = call -> call;
 
     record Caller(boolean isRemote, int group, Application.Writer writer) {}
 
@@ -141,7 +143,9 @@ final class Load {
                     .filter(call -> call.end != NEVER)
                     .mapToDouble(call -> (call.end - call.start) / 1e6)
                     .toArray();
-            return millis.length == 0 ? Double.POSITIVE_INFINITY : Latency.of(millis).ninetieth();
+            return millis.length == 0
+                    ? Double.POSITIVE_INFINITY
+                    : Latency.of(millis).ninetieth();
         }
 
         private Latency latency(Predicate<Caller> callers) {

@@ -1,12 +1,12 @@
 package io.github.reactiveraft.test.load;
 
-import java.util.function.Consumer;
 import io.github.reactiveraft.core.storage.StorageSettings;
 import io.github.reactiveraft.test.sim.ClusterSpec;
 import io.github.reactiveraft.test.sim.NetworkModel;
 import io.github.reactiveraft.test.sim.Simulation;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /**
@@ -23,7 +23,7 @@ record LoadPlan(
         int payloadBytes,
         boolean hitsLeader,
         double severity,
- Consumer<ClusterSpec> choices) {
+        Consumer<ClusterSpec> choices) {
 
     private static final int SEGMENT_BYTES = 256 * 1024;
 
@@ -38,7 +38,8 @@ record LoadPlan(
                 random.nextBoolean() ? NetworkModel.Carriage.PACKETS : NetworkModel.Carriage.CONNECTIONS,
                 PAYLOAD_KIB.get(random.nextInt(PAYLOAD_KIB.size())) * 1024,
                 random.nextInt(3) > 0,
-                random.nextDouble(), spec -> {});
+                random.nextDouble(),
+                spec -> {});
     }
 
     LoadPlan with(Consumer<ClusterSpec> other) {
@@ -62,7 +63,7 @@ record LoadPlan(
                 .exactClocks()
                 .disks(StorageSettings.defaults().withSegmentBytes(SEGMENT_BYTES))
                 .network(NetworkModel.reliable().withCarriage(carriage).withSilence(NetworkModel.Silence.REFUSED));
- choices.accept(spec);
+        choices.accept(spec);
     }
 
     @Override

@@ -46,8 +46,8 @@ class KnownLimitsTest {
     private final RandomGenerator random = cluster.simulation().random("damage");
 
     @Test
-    void slowLeaderThatIsCutOffFromOneFollowerStays() {
-        assertMet(serveWithSlowLeader(true), KnownLimit.SLOW_LEADER_STAYS);
+    void slowLeaderThatIsCutOffFromOneFollowerGivesWay() {
+        assertMet(serveWithSlowLeader(true));
     }
 
     @Test
@@ -73,10 +73,11 @@ class KnownLimitsTest {
         cluster.slowFiles(leader, 200);
         cluster.runUntil(
                 () -> cluster.node(leader)
-                        .flatMap(SlownessEvidence::of)
-                        .filter(own -> own.evidence().score() >= 8)
+                        .filter(SlownessEvidence::isSlowLeader)
                         .isPresent(),
                 LIMIT);
+        // Until the last of the five rounds that confirm it has had a slow write.
+        bench.advance(3_800);
         load.dispose();
         bench.machines.heal();
 

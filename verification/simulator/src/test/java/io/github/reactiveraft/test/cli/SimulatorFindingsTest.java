@@ -52,13 +52,15 @@ class SimulatorFindingsTest {
 
     @Test
     void knownLimitIsCountedByItsNameAndPasses() {
-        FakeEngine engine = new FakeEngine().expect(KnownLimit.SLOW_LEADER_STAYS);
+        FakeEngine engine = new FakeEngine().expect(KnownLimit.HANDOVER_AFTER_SLOWNESS);
 
         CommandLineRun line = CommandLineRun.execute(engine, "sweep --seeds 3 --no-crash-points");
 
         assertThat(line.exitCode()).isZero();
-        assertThat(line.json().get("expected").get("SLOW_LEADER_STAYS").asInt()).isEqualTo(3);
-        assertThat(line.text()).contains("Expected in 3 of the runs, SLOW_LEADER_STAYS: A leader with a slow disk");
+        assertThat(line.json().get("expected").get("HANDOVER_AFTER_SLOWNESS").asInt())
+                .isEqualTo(3);
+        assertThat(line.text())
+                .contains("Expected in 3 of the runs, HANDOVER_AFTER_SLOWNESS: A leader judges its speed");
     }
 
     @Test

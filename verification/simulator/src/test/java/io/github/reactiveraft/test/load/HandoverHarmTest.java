@@ -1,8 +1,9 @@
 package io.github.reactiveraft.test.load;
 
-import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
 /** A handover for speed does no harm. */
 @Tag("slow")
 class HandoverHarmTest {

@@ -26,6 +26,9 @@ import io.github.reactiveraft.core.runtime.internal.group.GroupHost;
 import io.github.reactiveraft.core.runtime.internal.group.HeapAccount;
 import io.github.reactiveraft.core.runtime.internal.group.OneWayPeers;
 import io.github.reactiveraft.core.runtime.internal.group.ProcessHeap;
+import io.github.reactiveraft.core.runtime.internal.group.SpeedMeter;
+import io.github.reactiveraft.core.runtime.internal.leadership.LeaderPolicy;
+import io.github.reactiveraft.core.runtime.internal.leadership.Succession;
 import io.github.reactiveraft.core.runtime.internal.node.GroupControl;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -73,7 +76,7 @@ public final class HostedReplica implements LocalReplica, GroupHost {
     private volatile @Nullable LeaderExecution execution;
 
     /** What the host knows of the other hosts, for all its groups. */
-    public record Shared(OneWayPeers oneWay, GroupContext catalog) {}
+    public record Shared(OneWayPeers oneWay, SpeedMeter speed, Succession succession) {}
 
     public HostedReplica(
             CatalogGroup entry,
@@ -325,8 +328,13 @@ public final class HostedReplica implements LocalReplica, GroupHost {
     }
 
     @Override
-    public Optional<GroupContext> catalog() {
-        return Optional.of(shared.catalog());
+    public SpeedMeter speed(NodeTime time) {
+        return shared.speed();
+    }
+
+    @Override
+    public Succession succession(NodeTime time, LeaderPolicy policy) {
+        return shared.succession();
     }
 
     @Override

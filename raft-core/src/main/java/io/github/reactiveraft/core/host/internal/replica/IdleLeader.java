@@ -5,6 +5,7 @@ import io.github.reactiveraft.core.protocol.Quorum;
 import io.github.reactiveraft.core.protocol.RaftView;
 import io.github.reactiveraft.core.runtime.internal.group.OneWayPeers;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -26,7 +27,7 @@ final class IdleLeader {
     private final SortedMap<NodeId, IdleBeat.Answer> answers = new TreeMap<>();
     private final SilentFollowers silent;
     private int probeCount;
-    private List<NodeId> onProbation = List.of();
+
     /** The followers with which it has decided to pause; null if it has not, or an answer has come since. */
     private @Nullable List<NodeId> decidedWith;
 
@@ -68,11 +69,13 @@ final class IdleLeader {
         return decidedWith != null
                 && beat.isSame(pause.idleAt())
                 && pause.isIdleWith(decidedWith)
-                && onProbation.stream().allMatch(this::isOnProbation);
+                && !hasToHandOver(pause.node().control().loop().view(), decidedWith);
     }
 
-    private boolean isOnProbation(NodeId host) {
-        return pause.node().control().context().probations().isOnProbation(host);
+    /** The handover to a preferred leader needs the timers. */
+    private boolean hasToHandOver(RaftView view, List<NodeId> followers) {
+        return !Collections.disjoint(
+                followers, pause.node().control().succession().preferredTo(view.self(), view.membership()));
     }
 
     /** Pauses or wakes the replica, as the answers require. */
@@ -85,11 +88,8 @@ final class IdleLeader {
         boolean hasQuorum = new Quorum(view.membership())
                 .isReached(voter ->
                         voter.equals(view.self()) || (followers.contains(voter) && !oneWay.cannotBeCalledBy(voter)));
-        // The handover to a preferred leader needs the timers, once its probation is over.
-        List<NodeId> preferred =
-                followers.stream().filter(view.membership()::isPreferred).toList();
-        onProbation = preferred.stream().filter(this::isOnProbation).toList();
-        boolean mayPause = hasQuorum && (view.membership().isPreferred(view.self()) || preferred.equals(onProbation));
+
+        boolean mayPause = hasQuorum && !hasToHandOver(view, followers);
         decidedWith = mayPause && !isAnyBehind ? followers : null;
         if (!mayPause) {
             pause.wake();

@@ -12,8 +12,9 @@ import io.github.reactiveraft.core.runtime.internal.loop.StatusPublisher;
 import io.github.reactiveraft.core.runtime.internal.peer.PeerClients;
 import io.github.reactiveraft.core.runtime.internal.state.SnapshotRequests;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -37,7 +38,7 @@ public final class OperatorRequests {
     private final AtomicInteger backupCount = new AtomicInteger();
 
     /**
-     * @param isReady whether a member answers this node, which leads, and has almost the whole log
+     * @param successors the voters that could take over from this node now, the best first
      * @param caughtUp completes once this replica has everything that was acknowledged before the subscription
      */
     public OperatorRequests(
@@ -46,7 +47,7 @@ public final class OperatorRequests {
             RaftLoop loop,
             StatusPublisher publisher,
             PeerClients peers,
-            Predicate<NodeId> isReady,
+            Supplier<List<NodeId>> successors,
             Mono<Void> caughtUp,
             SnapshotRequests snapshots,
             Erasures erasures) {
@@ -56,7 +57,7 @@ public final class OperatorRequests {
         this.caughtUp = caughtUp;
         this.snapshots = snapshots;
         this.erasures = erasures;
-        this.handovers = new TransferRequests(group, loop, publisher, peers, isReady);
+        this.handovers = new TransferRequests(group, loop, publisher, peers, successors);
     }
 
     /** Who asks: the application waits for a leader with the node's timeout, a remote client has its own. */

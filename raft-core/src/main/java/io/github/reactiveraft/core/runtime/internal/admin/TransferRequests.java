@@ -16,10 +16,9 @@ import io.github.reactiveraft.core.runtime.internal.peer.MessageType;
 import io.github.reactiveraft.core.runtime.internal.peer.PeerClients;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
@@ -35,7 +34,7 @@ final class TransferRequests {
     private final RaftLoop loop;
     private final StatusPublisher publisher;
     private final PeerClients peers;
-    private final Predicate<NodeId> isReady;
+    private final Supplier<List<NodeId>> ready;
     private final Duration timeout;
 
     /** The epoch in which a transfer is under way, or 0; on the loop only. */
@@ -46,12 +45,12 @@ final class TransferRequests {
             RaftLoop loop,
             StatusPublisher publisher,
             PeerClients peers,
-            Predicate<NodeId> isReady) {
+            Supplier<List<NodeId>> ready) {
         this.group = group;
         this.loop = loop;
         this.publisher = publisher;
         this.peers = peers;
-        this.isReady = isReady;
+        this.ready = ready;
         this.timeout = group.timing().electionTimeoutMax();
     }
 
@@ -103,7 +102,7 @@ final class TransferRequests {
     /** The leader serves until a successor is ready, so one that is down costs no pause. */
     private Mono<?> begin(String name) {
         return Mono.defer(() -> Mono.just(successors(name)))
-                .filter(ready -> !ready.isEmpty())
+                .filter(found -> !found.isEmpty())
                 .doOnNext(this::handOver)
                 .subscribeOn(group.loop())
                 .repeatWhenEmpty(empties -> empties.take(
@@ -131,12 +130,7 @@ final class TransferRequests {
                             ? group.self() + " is the only voter: add another one first"
                             : name + " is no voter: name one of " + members.voters());
         }
-        return candidates.stream()
-                .filter(isReady)
-                .sorted(Comparator.comparingInt(group.probations()::rank)
-                        .thenComparing(voter -> !members.isPreferred(voter)))
-                .limit(2)
-                .toList();
+        return ready.get().stream().filter(candidates::contains).limit(2).toList();
     }
 
     /**
@@ -154,7 +148,7 @@ final class TransferRequests {
                                 loop.emit(new Event.HandoverLapsed(epoch));
                                 if (successors.size() > 1
                                         && loop.view().epoch() == epoch
-                                        && isReady.test(successors.get(1))) {
+                                        && ready.get().contains(successors.get(1))) {
                                     handOver(successors.subList(1, 2));
                                 }
                             }

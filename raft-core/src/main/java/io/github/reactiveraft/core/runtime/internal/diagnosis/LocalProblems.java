@@ -11,6 +11,7 @@ import io.github.reactiveraft.api.spi.StorageException;
 import io.github.reactiveraft.core.protocol.RaftView;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.group.QueueTime;
+import io.github.reactiveraft.core.runtime.internal.leadership.Succession;
 import io.github.reactiveraft.core.runtime.internal.monitor.NodeHealth;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -45,7 +46,8 @@ public final class LocalProblems {
             Supplier<List<Diagnosis>> withoutId,
             Supplier<@Nullable String> wrongClock,
             BooleanSupplier isRollingBack,
-            Optional<LeaderExecution> execution) {}
+            Optional<LeaderExecution> execution,
+            Succession succession) {}
 
     public LocalProblems(GroupContext group, NodeHealth health, Sources sources) {
         this.group = group;
@@ -209,7 +211,7 @@ public final class LocalProblems {
                 .ifPresent(text ->
                         found.add(facts.own(ProblemCode.HANDLER_DISABLED, text).withProbes(Readiness.READY, false)));
         if (facts.hasLeader() && !group.host().isShared()) {
-            found.addAll(SpeedProblems.of(facts, group.probations()));
+            found.addAll(SpeedProblems.of(facts, sources.succession()));
         }
         addLongWait(facts, found);
         String wrongClock = sources.wrongClock().get();

@@ -5,8 +5,8 @@ import io.github.reactiveraft.api.host.HostAdmin;
 import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.api.session.Problem;
 import io.github.reactiveraft.api.session.ProblemCode;
-import io.github.reactiveraft.core.runtime.internal.group.Probations;
-import io.github.reactiveraft.core.runtime.internal.group.Slowness;
+import io.github.reactiveraft.core.runtime.internal.leadership.Slowness;
+import io.github.reactiveraft.core.runtime.internal.leadership.Succession;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,15 +17,17 @@ final class SpeedProblems {
 
     private SpeedProblems() {}
 
-    static List<Problem> of(NodeFacts facts, Probations probations) {
+    static List<Problem> of(NodeFacts facts, Succession succession) {
         // The catalog's group speaks for the whole hosts, any of which would lead groups.
         boolean isOfHosts = facts.group().equals(HostAdmin.CATALOG_GROUP);
         Membership members = facts.quorum().membership();
         List<Problem> found = new ArrayList<>();
         for (NodeId member : members.members().keySet()) {
             Problem.Subject subject = new Problem.Subject(isOfHosts ? null : facts.group(), member, facts.self());
-            Optional<Slowness> slow = probations.slowness(member).filter(one -> one.isConfirmed() && one.isFault());
-            Duration left = probations.timeLeft(member);
+            Optional<Slowness> slow = Optional.ofNullable(
+                            succession.slowMembers().get(member))
+                    .filter(one -> one.evidence().isConfirmed() && one.isFault());
+            Duration left = succession.probations().timeLeft(member);
             boolean wouldLead = isOfHosts
                     || (members.isPreferred(member)
                             && facts.status()
@@ -45,9 +47,7 @@ final class SpeedProblems {
     }
 
     private static String remedy(Slowness slow) {
-        if (slow.evidence().isFromLoad()) {
-            return "The leader before it was slow too: send less, or give the members more capacity";
-        }
+
         return switch (slow.kind()) {
             case PAUSES -> "Look at its garbage collection, memory and processors";
             case DISK -> "Check the device, and what else uses it";

@@ -31,7 +31,6 @@ import reactor.core.scheduler.Scheduler;
  * @param heap its part of the memory budget
  * @param queueTime how long its commands have waited
  * @param speed measures this node's disk and process
- * @param probations the members that should not be given the leadership
  */
 public record GroupContext(
         RaftSettings settings,
@@ -48,8 +47,7 @@ public record GroupContext(
         OneWayPeers oneWay,
         HeapAccount heap,
         QueueTime queueTime,
-        SpeedMeter speed,
-        Probations probations) {
+        SpeedMeter speed) {
 
     public static GroupContext of(NodeParts parts, MachineThreads threads) {
         return of(
@@ -59,8 +57,7 @@ public record GroupContext(
                 new MachineUse(),
                 HandlerThreads.within(parts),
                 ProcessHeap.simulated(),
-                Duration.ZERO,
-                LeaderPolicy.DEFAULTS);
+                Duration.ZERO);
     }
 
     public static GroupContext of(
@@ -70,8 +67,7 @@ public record GroupContext(
             MachineUse use,
             Scheduler handlers,
             ProcessHeap heap,
-            Duration maxQueueTime,
-            LeaderPolicy policy) {
+            Duration maxQueueTime) {
         return new GroupContext(
                 parts.settings(),
                 parts.loop(),
@@ -87,8 +83,7 @@ public record GroupContext(
                 host.oneWayPeers(),
                 host.heapAccount(heap),
                 new QueueTime(parts.time()::nanos, maxQueueTime),
-                host.catalog().map(GroupContext::speed).orElseGet(() -> new SpeedMeter(parts.time())),
-                host.catalog().map(GroupContext::probations).orElseGet(() -> new Probations(parts.time(), policy)));
+                host.speed(parts.time()));
     }
 
     /**
@@ -110,22 +105,8 @@ public record GroupContext(
 
     public GroupContext with(Scheduler otherLoop, NodeTime otherTime) {
         return new GroupContext(
-                settings,
-                otherLoop,
-                otherTime,
-                random,
-                observer,
-                threads,
-                files,
-                host,
-                use,
-                handlers,
-                failing,
-                oneWay,
-                heap,
-                queueTime,
-                speed,
-                probations);
+                settings, otherLoop, otherTime, random, observer, threads, files, host, use, handlers, failing, oneWay,
+                heap, queueTime, speed);
     }
 
     /** A new limit for waiting requests. On a host, the objects around a request count as 256 bytes of its memory. */

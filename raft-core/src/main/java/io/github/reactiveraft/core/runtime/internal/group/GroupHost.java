@@ -2,6 +2,8 @@ package io.github.reactiveraft.core.runtime.internal.group;
 
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.spi.NodeTime;
+import io.github.reactiveraft.core.runtime.internal.leadership.LeaderPolicy;
+import io.github.reactiveraft.core.runtime.internal.leadership.Succession;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Optional;
@@ -55,9 +57,14 @@ public interface GroupHost {
         return new OneWayPeers();
     }
 
-    /** The context of the host's catalog, whose members compare their speed for all groups. */
-    default Optional<GroupContext> catalog() {
-        return Optional.empty();
+    /** Called once. A host measures its disk and its process for all its groups. */
+    default SpeedMeter speed(NodeTime time) {
+        return new SpeedMeter(time);
+    }
+
+    /** Called once. On a host, the catalog's group compares the members for all groups. */
+    default Succession succession(NodeTime time, LeaderPolicy policy) {
+        return new Succession(time, policy);
     }
 
     /** Called once. A host has opened the account already. */

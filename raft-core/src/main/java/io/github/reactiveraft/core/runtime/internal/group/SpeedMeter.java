@@ -2,6 +2,8 @@ package io.github.reactiveraft.core.runtime.internal.group;
 
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.spi.NodeTime;
+import io.github.reactiveraft.core.runtime.internal.leadership.Evidence;
+import io.github.reactiveraft.core.runtime.internal.leadership.Figures;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -12,12 +14,6 @@ import reactor.core.publisher.Mono;
 
 /** Measures how fast this node's disk and process are. All groups of a host share one. For any thread. */
 public final class SpeedMeter {
-
-    /** For a figure that was not measured. */
-    public static final long UNKNOWN = -1;
-
-    /** A write that takes this long is a hang, which many fast ones must not hide. */
-    public static final long HANG_NANOS = Duration.ofSeconds(1).toNanos();
 
     /** Snapshots explain slowness for at most this long in a row, because a slow disk makes them last. */
     private static final Duration LONGEST_EXCUSE = Duration.ofMinutes(1);
@@ -141,7 +137,7 @@ public final class SpeedMeter {
         long count = writeCount.getAndSet(0);
         long written = writeNanos.getAndSet(0);
         long longest = longestWrite.getAndSet(0);
-        long mean = count == 0 ? UNKNOWN : written / count;
+        long mean = count == 0 ? Figures.UNKNOWN : written / count;
         double seconds = Math.max(1, (double) (now - takenAt) / SECOND);
         long pauses = (long) ((double) pauseNanos.getAndSet(0) / seconds);
         boolean hadSnapshot = hasSnapshotWork || snapshotCount.get() > 0;
@@ -151,7 +147,7 @@ public final class SpeedMeter {
         takenAt = now;
         withoutSnapshotAt = hadSnapshot ? withoutSnapshotAt : now;
         return new Sample(
-                longest >= HANG_NANOS ? longest : mean,
+                longest >= Evidence.HANG_NANOS ? longest : mean,
                 (long) ((double) written / seconds),
                 pauses,
                 led,

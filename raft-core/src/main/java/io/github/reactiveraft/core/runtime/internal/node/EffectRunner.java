@@ -73,7 +73,7 @@ final class EffectRunner implements Effect.Handler {
         log.follow(effect);
         disk.writing();
         if (holdsVote(effect)) {
-            roles.electionTimer().voteWaits();
+            roles.candidacy().onVoteWaits();
         }
         writer.offer(effect);
     }
@@ -109,7 +109,7 @@ final class EffectRunner implements Effect.Handler {
                 applier.adopted(adoption.snapshot());
             }
             if (holdsVote(write)) {
-                roles.electionTimer().voteSent();
+                roles.onVoteSent();
             }
         }
         loop.step(new Persisted(group.get(group.size() - 1).writeId()));
@@ -171,7 +171,7 @@ final class EffectRunner implements Effect.Handler {
 
     @Override
     public void restartElectionTimer(Effect.RestartElectionTimer effect) {
-        roles.electionTimer().contact();
+        roles.onContact();
     }
 
     @Override

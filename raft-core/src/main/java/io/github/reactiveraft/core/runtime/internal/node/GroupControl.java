@@ -3,6 +3,7 @@ package io.github.reactiveraft.core.runtime.internal.node;
 import io.github.reactiveraft.core.runtime.internal.diagnosis.NodeDiagnosis;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.group.GroupStorage;
+import io.github.reactiveraft.core.runtime.internal.leadership.Succession;
 import io.github.reactiveraft.core.runtime.internal.log.LogCache;
 import io.github.reactiveraft.core.runtime.internal.loop.RaftLoop;
 import io.github.reactiveraft.core.runtime.internal.member.MembershipRequests;
@@ -15,6 +16,7 @@ public record GroupControl(
         GroupStorage storage,
         RaftLoop loop,
         RoleFlows roles,
+        Succession succession,
         LogCache log,
         WatchRegistry<?> watches,
         MembershipRequests memberships,

@@ -6,7 +6,6 @@ import io.github.reactiveraft.api.spi.PeerReply;
 import io.github.reactiveraft.api.spi.RaftTransport;
 import io.github.reactiveraft.api.spi.RequestHandler;
 import io.github.reactiveraft.core.protocol.Event;
-import io.github.reactiveraft.core.protocol.Event.ElectionTimeout;
 import io.github.reactiveraft.core.protocol.RaftView;
 import io.github.reactiveraft.core.runtime.internal.compat.LegacyIdentityChecks;
 import io.github.reactiveraft.core.runtime.internal.compat.LegacyMemberCheck;
@@ -75,16 +74,8 @@ final class IdentityGuard {
         identity.offerId();
     }
 
-    /** A node that must not lead only forgets its leader. One that may bootstrap a cluster needs an id for it. */
-    Event checked(ElectionTimeout timeout) {
-        RaftView view = loop.view();
-        if (!identity.mayStartElection(view) || !withoutId.mayStartElection(view)) {
-            return new ElectionTimeout(timeout.epoch(), false);
-        }
-        if (view.log().lastIndex() == 0) {
-            identity.offerId();
-        }
-        return timeout;
+    boolean mayStartElection(RaftView view) {
+        return identity.mayStartElection(view) && withoutId.mayStartElection(view);
     }
 
     /** A peer answered with its status or a refusal, which tells what it knows about this node. */

@@ -14,6 +14,7 @@ import io.github.reactiveraft.core.runtime.NodeParts;
 import io.github.reactiveraft.core.runtime.internal.group.BlockingThreads;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.group.GroupStorage;
+import io.github.reactiveraft.core.runtime.internal.leadership.LeaderPolicy;
 import java.time.Duration;
 import java.util.concurrent.RejectedExecutionException;
 import org.slf4j.ILoggerFactory;
@@ -39,6 +40,7 @@ public final class NodeHost<C, Q, R> {
             ClusterBindingState binding,
             StateMachine<C, Q, R> machine,
             GroupContext context,
+            LeaderPolicy leaders,
             ILoggerFactory loggers) {
         if (machine instanceof BlockingStateMachine && !(context.threads() instanceof BlockingThreads)) {
             throw new IllegalArgumentException(
@@ -60,7 +62,7 @@ public final class NodeHost<C, Q, R> {
                 settings.limits().entryBytes(),
                 settings.limits().batchBytes());
         group = new NodeRuntime<>(
-                context, storage, transport, recovered, binding, machine, loggers, Mono.defer(this::stop));
+                context, storage, transport, recovered, binding, machine, leaders, loggers, Mono.defer(this::stop));
     }
 
     private static StateMachine<?, ?, ?> innermost(StateMachine<?, ?, ?> machine) {

@@ -23,6 +23,7 @@ import io.github.reactiveraft.core.protocol.RaftView;
 import io.github.reactiveraft.core.runtime.internal.client.ClientFrontend;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.group.GroupStorage;
+import io.github.reactiveraft.core.runtime.internal.leadership.LeaderPolicy;
 import io.github.reactiveraft.core.runtime.internal.loop.RaftLoop;
 import io.github.reactiveraft.core.runtime.internal.loop.StatusPublisher;
 import io.github.reactiveraft.core.runtime.internal.member.MembershipRequests;
@@ -77,6 +78,7 @@ public final class NodeRuntime<C, Q, R> {
             Recovered recovered,
             ClusterBindingState binding,
             StateMachine<C, Q, R> machine,
+            LeaderPolicy leaders,
             ILoggerFactory loggers,
             Mono<Void> release) {
         this.logger = loggers.getLogger(NodeRuntime.class.getName());
@@ -84,8 +86,8 @@ public final class NodeRuntime<C, Q, R> {
         this.storage = storage;
         this.release = release;
 
-        var later = new ReplicationParts.Callbacks(this::effects, this::heard, this::failed);
-        replication = new ReplicationParts(group, storage, transport, recovered, binding, loggers, later);
+        var later = new ReplicationParts.Callbacks(this::effects, this::heard, this::failed, this::mayStartElection);
+        replication = new ReplicationParts(group, storage, transport, recovered, binding, leaders, loggers, later);
         loop = replication.loop;
         publisher = replication.publisher;
         shutdown = new GracefulShutdown(group, loop, publisher, () -> stop(new RaftException.Closed(group.self())));
@@ -116,6 +118,7 @@ public final class NodeRuntime<C, Q, R> {
                 storage,
                 loop,
                 replication.roles,
+                replication.succession,
                 replication.cache,
                 state.watches,
                 requests.members.requests(),
@@ -125,6 +128,10 @@ public final class NodeRuntime<C, Q, R> {
 
     private Mono<CommandVersions> versions() {
         return requests.members.versionInForce();
+    }
+
+    private boolean mayStartElection(RaftView view) {
+        return requests.identity.mayStartElection(view);
     }
 
     private EffectRunner effects() {
@@ -197,7 +204,13 @@ public final class NodeRuntime<C, Q, R> {
     }
 
     private void onRoleEvent(Event event) {
-        loop.emit(event instanceof ElectionTimeout timeout ? requests.identity.checked(timeout) : event);
+        if (event instanceof ElectionTimeout timeout
+                && timeout.mayStartElection()
+                && loop.view().log().lastIndex() == 0) {
+            // This node may bootstrap the cluster, and needs an id for it.
+            requests.identity.offerId();
+        }
+        loop.emit(event);
         shutdown.onRoleEvent(event);
     }
 
@@ -258,7 +271,7 @@ public final class NodeRuntime<C, Q, R> {
     public Mono<Void> close() {
         return Mono.defer(() -> {
             loop.execute(() -> shutdown.begin(
-                    replication.roles.followers().successor(),
+                    replication.roles.followers().successorAtOnce(),
                     replication.roles.handovers().announcement()));
             return terminated().onErrorComplete(RaftException.Fatal.class);
         });

@@ -13,10 +13,13 @@ import io.github.reactiveraft.core.protocol.ClusterBindingState;
 import io.github.reactiveraft.core.protocol.Effect;
 import io.github.reactiveraft.core.protocol.Event.DiskStalled;
 import io.github.reactiveraft.core.protocol.RaftCore;
+import io.github.reactiveraft.core.protocol.RaftView;
 import io.github.reactiveraft.core.runtime.IoLane;
 import io.github.reactiveraft.core.runtime.internal.diagnosis.InboundRequestTracker;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.group.GroupStorage;
+import io.github.reactiveraft.core.runtime.internal.leadership.LeaderPolicy;
+import io.github.reactiveraft.core.runtime.internal.leadership.Succession;
 import io.github.reactiveraft.core.runtime.internal.log.DiskHealth;
 import io.github.reactiveraft.core.runtime.internal.log.EntryTimestamps;
 import io.github.reactiveraft.core.runtime.internal.log.LogCache;
@@ -36,6 +39,7 @@ import io.github.reactiveraft.core.runtime.internal.state.SnapshotCatalog;
 import io.github.reactiveraft.core.runtime.internal.state.SnapshotFetcher;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.slf4j.ILoggerFactory;
 
@@ -64,6 +68,7 @@ final class ReplicationParts {
     final LogCache cache;
     final SnapshotCatalog snapshots;
     final SnapshotFetcher fetcher;
+    final Succession succession;
     final RoleFlows roles;
 
     /**
@@ -71,8 +76,13 @@ final class ReplicationParts {
      *
      * @param heard takes the status or refusal of a peer, on any thread
      * @param failed stops the node
+     * @param isAdmitted whether the node's identity lets it start an election
      */
-    record Callbacks(Supplier<Effect.Handler> effects, Consumer<PeerReply> heard, Consumer<Throwable> failed) {}
+    record Callbacks(
+            Supplier<Effect.Handler> effects,
+            Consumer<PeerReply> heard,
+            Consumer<Throwable> failed,
+            Predicate<RaftView> isAdmitted) {}
 
     ReplicationParts(
             GroupContext group,
@@ -80,6 +90,7 @@ final class ReplicationParts {
             RaftTransport transport,
             Recovered recovered,
             ClusterBindingState binding,
+            LeaderPolicy leaders,
             ILoggerFactory loggers,
             Callbacks later) {
         this.group = group;
@@ -103,7 +114,8 @@ final class ReplicationParts {
         cache = new LogCache(group, storage, group.limits().tailBytes());
         snapshots = new SnapshotCatalog(group, storage, recovered.snapshot(), cache.throttle());
         fetcher = new SnapshotFetcher(group, storage, transport);
-        roles = newRoleFlows();
+        succession = group.host().succession(group.time(), leaders);
+        roles = newRoleFlows(later.isAdmitted());
     }
 
     private static EntryId lastEntry(Recovered recovered) {
@@ -113,17 +125,17 @@ final class ReplicationParts {
                 : new EntryId(terms.get(terms.size() - 1).term(), recovered.lastIndex());
     }
 
-    private RoleFlows newRoleFlows() {
+    private RoleFlows newRoleFlows(Predicate<RaftView> isAdmitted) {
         return new RoleFlows(
                 group.pausable(),
                 peers,
                 new ConnectionCheck(group, peers, loop::view, this::isSound),
-                loop::view,
-                loop.views(),
-                loop.milestones(),
+                new RoleFlows.Views(loop::view, loop.views(), loop.milestones()),
                 cache,
                 snapshots,
-                disk);
+                disk,
+                succession,
+                isAdmitted);
     }
 
     /** Starts the streams that look for the entries which a damaged log has lost. */

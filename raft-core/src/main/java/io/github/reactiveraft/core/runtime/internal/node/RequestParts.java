@@ -62,7 +62,8 @@ final class RequestParts<C, Q, R> {
         upgrades = new UpgradeCommandSwitch<>(
                 group, loop, peers, state.machine, frontend.proposals(), state.compaction::isDue);
         survey = new MemberStatusCollector(group, transport, peers::members, loop::view, publisher);
-        speeds = new SpeedCheck(group, loop, peers, frontend.proposals().append(Proposal.noop(), () -> {}));
+        speeds = new SpeedCheck(
+                group, loop, peers, replication.succession, frontend.proposals().append(Proposal.noop(), () -> {}));
         diagnosis =
                 new NodeDiagnosis(group, transport, peers, loop, publisher, replication.contacts, newLocalProblems());
         reporter = new Reporter(group, replication.storage, loop, peers, publisher, diagnosis, state.replica);
@@ -99,7 +100,8 @@ final class RequestParts<C, Q, R> {
                         identity::diagnosesWithoutId,
                         replication.logClock::problem,
                         upgrades::isRollingBack,
-                        state.replica.execution()));
+                        state.replica.execution(),
+                        replication.succession));
     }
 
     private OperatorRequests newOperatorRequests() {
@@ -109,7 +111,7 @@ final class RequestParts<C, Q, R> {
                 loop,
                 publisher,
                 peers,
-                replication.roles.followers()::isReady,
+                replication.roles.followers()::successors,
                 state.frontend.reads().caughtUp(),
                 state.snapshotRequests,
                 state.erasures);
@@ -135,7 +137,7 @@ final class RequestParts<C, Q, R> {
         return new InboundRpcs(
                 loop,
                 publisher,
-                replication.roles.candidacy()::preVoted,
+                replication.roles::onPreVoted,
                 group::isMachineBehind,
                 new ApplyBacklog(group)::admits,
                 newRequestRouter());
@@ -145,6 +147,7 @@ final class RequestParts<C, Q, R> {
         return new RequestRouter(
                 loop,
                 replication.roles.electionTimer(),
+                replication.roles.handovers(),
                 replication.roles.connections(),
                 speeds,
                 group.heap(),

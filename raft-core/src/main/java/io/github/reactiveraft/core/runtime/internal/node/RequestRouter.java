@@ -28,6 +28,7 @@ import io.github.reactiveraft.core.runtime.internal.peer.MemberHeaps;
 import io.github.reactiveraft.core.runtime.internal.peer.MessageType;
 import io.github.reactiveraft.core.runtime.internal.peer.RepairEntrySource;
 import io.github.reactiveraft.core.runtime.internal.role.ElectionTimer;
+import io.github.reactiveraft.core.runtime.internal.role.Handovers;
 import io.github.reactiveraft.core.runtime.internal.speed.SpeedCheck;
 import io.github.reactiveraft.core.runtime.internal.state.SnapshotCatalog;
 import io.github.reactiveraft.core.runtime.internal.state.StateDigests;
@@ -37,6 +38,7 @@ import reactor.core.publisher.Mono;
 record RequestRouter(
         RaftLoop loop,
         ElectionTimer electionTimer,
+        Handovers handovers,
         ConnectionCheck connections,
         SpeedCheck speeds,
         HeapAccount heap,
@@ -101,9 +103,7 @@ record RequestRouter(
             case SPEED -> speeds.answer(from, message.payload());
             case RESIGNING ->
                 loop.call(() -> {
-                    if (from.equals(loop.view().leader())) {
-                        electionTimer.leaderResigns();
-                    }
+                    handovers.onAnnounced(from.equals(loop.view().leader()), message.payload());
                     return Bytes.empty();
                 });
             case PING -> Mono.just(Bytes.empty());

@@ -42,7 +42,10 @@ public enum MessageType {
     IS_PENDING(12),
     /** Asks any member how fast it is, and tells it which members are slow or on probation. */
     SPEED(13),
-    /** Tells a voter that its leader hands over or is being shut down, which is no failure. */
+    /**
+     * Tells a voter that its leader hands over or is being shut down, which is no failure. After a handover for speed,
+     * the payload is one byte with the level of the group's pause.
+     */
     RESIGNING(14),
     /** Asks the leader to submit several commands. Without any, it asks whether the leader knows this message. */
     SUBMIT_BATCH(15),

@@ -1,7 +1,5 @@
 package io.github.reactiveraft.core.runtime.internal.role;
 
-import static reactor.core.publisher.Sinks.EmitFailureHandler.FAIL_FAST;
-
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.Role;
 import io.github.reactiveraft.api.model.RaftRequest.PreVote;
@@ -10,12 +8,18 @@ import io.github.reactiveraft.core.protocol.Event.ElectionTimeout;
 import io.github.reactiveraft.core.protocol.RaftView;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.log.DiskHealth;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Sinks;
 
-/** Lets another member go first in an election if that one would make the better leader. On the loop only. */
+/** Says why a node starts no election when its timer expires, or abandons its first pre-vote. On the loop only. */
 public final class Candidacy {
+
+    private static final Logger LOG = LoggerFactory.getLogger(RoleFlows.class);
 
     private static final int YIELDED_TIMEOUTS = 2;
 
@@ -25,88 +29,100 @@ public final class Candidacy {
     private final GroupContext group;
     private final Supplier<RaftView> views;
     private final DiskHealth disk;
-    private final ElectionTimer timer;
+    private final Predicate<RaftView> isAdmitted;
     private final Sinks.Many<NodeId> betterCandidates = Sinks.many().multicast().directBestEffort();
+
     /** The epoch in which this node was a follower last. */
     private long followedIn;
 
-    private boolean wasAsked;
+    private int unsentVoteCount;
     private int yieldedCount;
     private long abstainsUntil;
 
-    Candidacy(GroupContext group, Supplier<RaftView> views, DiskHealth disk, ElectionTimer timer) {
+    /** Why a timeout only makes a node forget its leader. Its timer goes on. */
+    private enum Obstacle {
+        /** It does not belong to this cluster yet, or its data may be outdated. */
+        NOT_ADMITTED,
+        /** Its disk is full or has stalled, so an election would end in a leader that has to resign. */
+        DISK_STALLED,
+        /** Its vote waits for the disk. An election would depose the leader that it is electing. */
+        VOTE_NOT_SENT,
+        /** It has just given way. It has the longest log, so it would win again. */
+        GAVE_WAY,
+        /** Its state machine is behind. It lets a few timeouts pass, but may be the only choice. */
+        STATE_BEHIND
+    }
+
+    Candidacy(GroupContext group, Supplier<RaftView> views, DiskHealth disk, Predicate<RaftView> isAdmitted) {
         this.group = group;
         this.views = views;
         this.disk = disk;
-        this.timer = timer;
+        this.isAdmitted = isAdmitted;
         this.abstainsUntil = group.time().nanos();
     }
 
-    /**
-     * Another member has missed the leader, too. If it got no pre-vote here, it may be unable to win, so this node does
-     * not wait for its own turn. If both start an election at once, they would split the vote, so one gives way.
-     */
-    public void preVoted(PreVote request, boolean isGranted) {
-        int byLog = request.lastEntry().compareTo(views.get().log().lastEntry());
-        if (!isGranted) {
-            timer.refusedPreVote();
-        } else if (byLog > 0 || request.candidate().compareTo(group.self()) < 0) {
-            betterCandidates.emitNext(request.candidate(), FAIL_FAST);
-        }
+    /** Passes on a timer's events, and marks the timeouts that must start no election. */
+    Flux<Event> check(Flux<Event> timer, Role role) {
+        return timer.handle(
+                (event, sink) -> sink.next(event instanceof ElectionTimeout due ? onTimeout(due, role) : event));
     }
 
-    /** This node gives up its leadership. It has the longest log, so it would otherwise win the next election. */
-    void abstain() {
+    private Event onTimeout(ElectionTimeout timeout, Role role) {
+        yieldedCount = group.isMachineBehind() && yieldedCount < YIELDED_TIMEOUTS ? yieldedCount + 1 : 0;
+        Obstacle obstacle = obstacle(role);
+        if (obstacle == null) {
+            return timeout;
+        }
+        LOG.debug("node={} starts no election: {}", group.logName(), obstacle);
+        return new ElectionTimeout(timeout.epoch(), false);
+    }
+
+    private @Nullable Obstacle obstacle(Role role) {
+        if (!isAdmitted.test(views.get())) {
+            return Obstacle.NOT_ADMITTED;
+        } else if (!disk.isMoving()) {
+            return Obstacle.DISK_STALLED;
+        } else if (role != Role.FOLLOWER) {
+            // The others have had their turn.
+            return null;
+        } else if (unsentVoteCount > 0) {
+            return Obstacle.VOTE_NOT_SENT;
+        } else if (group.time().nanos() - abstainsUntil < 0) {
+            return Obstacle.GAVE_WAY;
+        }
+        return yieldedCount > 0 ? Obstacle.STATE_BEHIND : null;
+    }
+
+    /** A vote of this node waits for the disk. */
+    public void onVoteWaits() {
+        unsentVoteCount++;
+    }
+
+    void onVoteSent() {
+        unsentVoteCount--;
+    }
+
+    void onGivingWay() {
         abstainsUntil = group.time().nanos()
                 + ABSTAINED_TIMEOUTS * group.timing().electionTimeoutMax().toNanos();
     }
 
-    void onRole(RaftView view) {
-        if (view.role() == Role.FOLLOWER) {
-            followedIn = view.epoch();
-            yieldedCount = 0;
-            wasAsked = false;
-        } else if (view.role() == Role.CANDIDATE) {
-            wasAsked |= view.isHandover();
-            if (wasAsked) {
-                timer.leaderResigns();
-            }
-        }
+    void onFollowing(long epoch) {
+        followedIn = epoch;
+        yieldedCount = 0;
     }
 
-    /** Whether this node's election has begun because the leader handed over to it. */
-    boolean wasAsked() {
-        return wasAsked;
+    /** If two start an election at once, they would split the vote, so one gives way. */
+    void onGrantedPreVote(PreVote request) {
+        int byLog = request.lastEntry().compareTo(views.get().log().lastEntry());
+        if (byLog > 0 || request.candidate().compareTo(group.self()) < 0) {
+            betterCandidates.emitNext(request.candidate(), Sinks.EmitFailureHandler.FAIL_FAST);
+        }
     }
 
     /** Only the first pre-vote gives way: the better candidate may be one that asks, but never hears an answer. */
     Flux<NodeId> betterCandidates(RaftView view) {
         boolean isFirst = view.role() == Role.PRE_CANDIDATE && view.epoch() == followedIn + 1;
         return isFirst ? betterCandidates.asFlux() : Flux.never();
-    }
-
-    /**
-     * While its disk is full or has stalled, a node does not start an election: that would only cost a term, and end in
-     * a leader that has to resign. Its timers go on.
-     */
-    Flux<Event> unlessDiskStalls(Flux<Event> events) {
-        return events.map(event -> event instanceof ElectionTimeout timeout && !disk.isMoving()
-                ? new ElectionTimeout(timeout.epoch(), false)
-                : event);
-    }
-
-    /**
-     * A node that has given way, or whose state machine is behind, lets the others go first, but not for ever: it may
-     * be the only choice.
-     */
-    Flux<Event> unlessOthersGoFirst(Flux<Event> events) {
-        return events.handle((event, sink) -> sink.next(event instanceof ElectionTimeout due ? yieldTurn(due) : event));
-    }
-
-    private Event yieldTurn(ElectionTimeout timeout) {
-        yieldedCount = group.isMachineBehind() && yieldedCount < YIELDED_TIMEOUTS ? yieldedCount + 1 : 0;
-        return yieldedCount > 0 || group.time().nanos() - abstainsUntil < 0
-                ? new ElectionTimeout(timeout.epoch(), false)
-                : timeout;
     }
 }

@@ -9,13 +9,15 @@ import io.github.reactiveraft.core.protocol.Event.AppendAnswered;
 import io.github.reactiveraft.core.protocol.Quorum;
 import io.github.reactiveraft.core.protocol.RaftView;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
-import io.github.reactiveraft.core.runtime.internal.group.Probations;
+import io.github.reactiveraft.core.runtime.internal.leadership.Succession;
 import io.github.reactiveraft.core.runtime.internal.peer.PeerClient;
 import io.github.reactiveraft.core.runtime.internal.peer.PeerClients;
 import java.util.Comparator;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -29,12 +31,16 @@ public final class Followers {
 
     private final GroupContext group;
     private final PeerClients peers;
+    private final Supplier<RaftView> views;
+    private final Succession succession;
     private final SortedMap<NodeId, ReplicationPipeline> pipelines = new TreeMap<>();
     private final Sinks.Many<Sender> otherData = Sinks.many().multicast().directBestEffort();
 
-    Followers(GroupContext group, PeerClients peers) {
+    Followers(GroupContext group, PeerClients peers, Supplier<RaftView> views, Succession succession) {
         this.group = group;
         this.peers = peers;
+        this.views = views;
+        this.succession = succession;
     }
 
     /** The answers of all other members, including those that join during this leadership. */
@@ -121,17 +127,28 @@ public final class Followers {
         return isAnswering(node) && (pipeline == null || pipeline.retention().isCaughtUp());
     }
 
-    /** The voter that should lead next; null if all are equally fit for that, or none is ready. */
-    public @Nullable NodeId successor() {
-        List<NodeId> voters = peers.voters().stream().map(PeerClient::id).toList();
-        Probations probations = group.probations();
-        if (voters.stream().allMatch(voter -> probations.rank(voter) == 0)) {
-            return null;
-        }
-        return voters.stream()
-                .filter(voter -> pipelines.containsKey(voter) && isReady(voter))
-                .min(Comparator.comparingInt(probations::rank).thenComparingLong(voter -> -matchIndex(voter)))
+    /** The other voters that are ready to take over, the best first. */
+    public List<NodeId> successors() {
+        return successors(voter -> pipelines.containsKey(voter) && isReady(voter));
+    }
+
+    /**
+     * The successor of a leader that cannot wait: if none is ready, the one that lacks the least. Null if it is alone.
+     */
+    public @Nullable NodeId successorAtOnce() {
+        return successors().stream()
+                .findFirst()
+                .or(() -> successors(voter -> true).stream().max(Comparator.comparingLong(this::matchIndex)))
                 .orElse(null);
+    }
+
+    /** Those of the other voters that pass a test, the best successor first. Among equals, the longest log wins. */
+    List<NodeId> successors(Predicate<NodeId> isAvailable) {
+        Membership members = views.get().membership();
+        return members.voters().stream()
+                .filter(voter -> !voter.equals(group.self()) && isAvailable.test(voter))
+                .sorted(succession.order(members).thenComparingLong(voter -> -matchIndex(voter)))
+                .toList();
     }
 
     /** Senders that answer under the name of a member, but with other data: most likely it has lost its disk. */

@@ -2,6 +2,7 @@ package io.github.reactiveraft.core.runtime.internal.role;
 
 import static reactor.core.publisher.Sinks.EmitFailureHandler.FAIL_FAST;
 
+import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.RaftResponse.Standing;
 import io.github.reactiveraft.core.protocol.Effect.HandOver;
 import io.github.reactiveraft.core.protocol.Event;
@@ -9,6 +10,8 @@ import io.github.reactiveraft.core.protocol.Event.HandoverAsked;
 import io.github.reactiveraft.core.protocol.Event.HandoverLapsed;
 import io.github.reactiveraft.core.protocol.RaftView;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
+import io.github.reactiveraft.core.runtime.internal.leadership.FormerLeader;
+import io.github.reactiveraft.core.runtime.internal.leadership.HandoverPause;
 import io.github.reactiveraft.core.runtime.internal.peer.MessageType;
 import io.github.reactiveraft.core.runtime.internal.peer.PeerClients;
 import org.slf4j.Logger;
@@ -17,18 +20,24 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 
-/** A leader's side of a leadership transfer (thesis §3.10): asks the successor to take over, and limits the wait. */
+/**
+ * Leadership transfers (thesis §3.10). The leader tells the voters, asks its successor to take over, and limits the
+ * wait.
+ */
 public final class Handovers {
 
     private static final Logger LOG = LoggerFactory.getLogger(RoleFlows.class);
 
     private final GroupContext group;
     private final PeerClients peers;
+    private final FormerLeader formerLeader = new FormerLeader();
+    private final HandoverPause pause;
     private final Sinks.Many<HandOver> effects = Sinks.many().multicast().directBestEffort();
 
-    Handovers(GroupContext group, PeerClients peers) {
+    Handovers(GroupContext group, PeerClients peers, HandoverPause pause) {
         this.group = group;
         this.peers = peers;
+        this.pause = pause;
     }
 
     /** The successor has the whole log, and can be asked now; on the loop only. */
@@ -48,10 +57,41 @@ public final class Handovers {
      * Tells the voters that this leader is leaving, so that they do not take a failed handover for a crash. Is empty.
      */
     public Mono<Event> announcement() {
+        return announcement(Bytes.empty());
+    }
+
+    /** Begins the group's pause after a handover for speed, here and on all voters. Is empty. */
+    Mono<Event> beginPause() {
+        return Mono.defer(() -> announcement(Bytes.of(new byte[] {(byte) pause.begin(1)})));
+    }
+
+    private Mono<Event> announcement(Bytes payload) {
         return Flux.defer(() -> Flux.fromIterable(peers.voters()))
-                .flatMap(peer ->
-                        peer.ask(MessageType.RESIGNING.message(), group.timing().electionTimeoutMax()))
+                .flatMap(peer -> peer.ask(
+                        MessageType.RESIGNING.message(payload), group.timing().electionTimeoutMax()))
                 .then(Mono.empty());
+    }
+
+    /**
+     * Takes an announcement; on the loop only.
+     *
+     * @param isOfLeader false if it comes so late that another member leads already
+     */
+    public void onAnnounced(boolean isOfLeader, Bytes payload) {
+        if (isOfLeader) {
+            formerLeader.onResigning();
+        }
+        if (payload.length() > 0) {
+            pause.begin(payload.buffer().get());
+        }
+    }
+
+    boolean isPausing() {
+        return !pause.timeLeft().isZero();
+    }
+
+    FormerLeader formerLeader() {
+        return formerLeader;
     }
 
     /** Asks the successor to start an election. If it refuses or does not answer, the leader goes on. */

@@ -1,14 +1,11 @@
 package io.github.reactiveraft.core.runtime.internal.role;
 
-import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.core.protocol.Event;
 import io.github.reactiveraft.core.protocol.Event.HandoverAsked;
 import io.github.reactiveraft.core.protocol.Event.MembershipProposed;
 import io.github.reactiveraft.core.protocol.MembershipSteps;
 import io.github.reactiveraft.core.protocol.RaftView;
-import java.util.Comparator;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -20,12 +17,11 @@ import reactor.core.publisher.Mono;
 final class MembershipChange {
 
     private final LeaderContext leadership;
-    private final Predicate<NodeId> isReady;
+    private final Followers followers;
 
-    /** @param isReady whether a member answers and has almost the whole log */
-    MembershipChange(LeaderContext leadership, Predicate<NodeId> isReady) {
+    MembershipChange(LeaderContext leadership, Followers followers) {
         this.leadership = leadership;
-        this.isReady = isReady;
+        this.followers = followers;
     }
 
     Flux<Event> steps() {
@@ -52,17 +48,16 @@ final class MembershipChange {
 
     private @Nullable Event next(RaftView view) {
         if (!view.membership().hasVoter(view.self())) {
-            return view.commitIndex() >= view.memberships().index() ? handover(view) : null;
+            return view.commitIndex() >= view.memberships().index() ? handover() : null;
         }
-        Membership next = MembershipSteps.next(view.membership(), isReady);
+        Membership next = MembershipSteps.next(view.membership(), followers::isReady);
         return next == null ? null : new MembershipProposed(view.epoch(), next);
     }
 
     /** Null while no voter is ready: the leader serves on meanwhile. */
-    private @Nullable Event handover(RaftView view) {
-        return view.membership().voters().stream()
-                .filter(isReady)
-                .min(Comparator.comparingInt(leadership.group().probations()::rank))
+    private @Nullable Event handover() {
+        return followers.successors().stream()
+                .findFirst()
                 .map(HandoverAsked::new)
                 .orElse(null);
     }

@@ -5,7 +5,7 @@ import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.core.protocol.Event;
 import io.github.reactiveraft.core.protocol.Event.HandoverAsked;
 import io.github.reactiveraft.core.protocol.RaftView;
-import io.github.reactiveraft.core.runtime.internal.group.Probations;
+import io.github.reactiveraft.core.runtime.internal.leadership.Succession;
 import io.github.reactiveraft.core.runtime.internal.peer.ConnectionCheck;
 import java.time.Duration;
 import java.util.function.Predicate;
@@ -13,8 +13,8 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /**
- * Hands over to a member that is preferred as the leader, once one is ready, and neither slow nor on probation. Part of
- * the leadership of a node that is not preferred itself.
+ * Hands over to a member that is preferred as the leader, once one is ready and may lead. Part of the leadership of a
+ * node that is not preferred itself.
  */
 final class PreferredLeaders {
 
@@ -26,10 +26,13 @@ final class PreferredLeaders {
 
     private final LeaderContext leadership;
     private final Predicate<NodeId> isReady;
+    private final Succession succession;
     private final ConnectionCheck connections;
 
     /** @param isReady whether a member answers and has almost the whole log */
-    PreferredLeaders(LeaderContext leadership, Predicate<NodeId> isReady, ConnectionCheck connections) {
+    PreferredLeaders(
+            LeaderContext leadership, Predicate<NodeId> isReady, Succession succession, ConnectionCheck connections) {
+        this.succession = succession;
         this.connections = connections;
         this.leadership = leadership;
         this.isReady = isReady;
@@ -52,27 +55,13 @@ final class PreferredLeaders {
                 && membership.voters().stream().anyMatch(membership::isPreferred);
     }
 
-    /**
-     * An operator may prefer a member that is far from the others, so a slow link is no obstacle. But if the member has
-     * led over that link, an operator or its backlog has moved the leadership away.
-     */
-    private boolean isFit(NodeId preferred) {
-        Probations probations = leadership.group().probations();
-        return !probations.isOnProbation(preferred)
-                && probations
-                        .slownessAsLeader(preferred)
-                        .filter(slow -> slow.isFault()
-                                && (!slow.isOfNetwork() || slow.evidence().hasLed()))
-                        .isEmpty();
-    }
-
     /** The members take turns, because one may refuse. */
     private Flux<Event> attempts() {
         Duration interval = leadership.group().timing().electionTimeoutMax().multipliedBy(ATTEMPT_TIMEOUTS);
         return Mono.delay(interval, leadership.group().loop())
-                .flatMapIterable(waited -> leadership.view().membership().voters())
-                .filter(voter ->
-                        leadership.view().membership().isPreferred(voter) && isReady.test(voter) && isFit(voter))
+                .flatMapIterable(waited -> succession.preferredTo(
+                        leadership.group().self(), leadership.view().membership()))
+                .filter(isReady)
                 .filterWhen(connections::mayTakeOver)
                 .collectList()
                 .filter(ready -> !ready.isEmpty())

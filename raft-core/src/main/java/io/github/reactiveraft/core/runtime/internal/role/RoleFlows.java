@@ -3,15 +3,18 @@ package io.github.reactiveraft.core.runtime.internal.role;
 import static reactor.core.publisher.Sinks.EmitFailureHandler.FAIL_FAST;
 
 import io.github.reactiveraft.api.Role;
+import io.github.reactiveraft.api.model.RaftRequest.PreVote;
 import io.github.reactiveraft.core.protocol.Event;
 import io.github.reactiveraft.core.protocol.RaftView;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
+import io.github.reactiveraft.core.runtime.internal.leadership.Succession;
 import io.github.reactiveraft.core.runtime.internal.log.DiskHealth;
 import io.github.reactiveraft.core.runtime.internal.log.LogCache;
 import io.github.reactiveraft.core.runtime.internal.peer.ConnectionCheck;
 import io.github.reactiveraft.core.runtime.internal.peer.PeerClients;
 import io.github.reactiveraft.core.runtime.internal.state.SnapshotCatalog;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Sinks;
@@ -25,6 +28,8 @@ public final class RoleFlows {
     private final PeerClients peers;
     private final ConnectionCheck connections;
     private final DiskHealth disk;
+    private final Succession succession;
+    private final Supplier<RaftView> views;
     private final ElectionTimer electionTimer;
     private final VoteRound voteRound;
     private final Candidacy candidacy;
@@ -34,30 +39,44 @@ public final class RoleFlows {
     /** Cannot grow, because {@code switchMap} takes each view at once. */
     private final Sinks.Many<RaftView> roleChanges = Sinks.many().unicast().onBackpressureBuffer();
 
+    /** Whether this node's latest election has begun because the leader handed over to it. */
+    private boolean wasAsked;
+
+    /**
+     * The core's state.
+     *
+     * @param changes emits the current view, then each changed one
+     * @param milestones likewise, but not for ordinary commands and reads
+     */
+    public record Views(Supplier<RaftView> latest, Flux<RaftView> changes, Flux<RaftView> milestones) {}
+
+    /** @param isAdmitted whether the node's identity lets it start an election */
     public RoleFlows(
             GroupContext group,
             PeerClients peers,
             ConnectionCheck connections,
-            Supplier<RaftView> views,
-            Flux<RaftView> changes,
-            Flux<RaftView> milestones,
+            Views core,
             LogCache log,
             SnapshotCatalog snapshots,
-            DiskHealth disk) {
+            DiskHealth disk,
+            Succession succession,
+            Predicate<RaftView> isAdmitted) {
         this.peers = peers;
         this.connections = connections;
         this.disk = disk;
+        this.succession = succession;
+        this.views = core.latest();
         this.electionTimer = new ElectionTimer(group, views);
         this.voteRound = new VoteRound(group, peers::voters);
-        this.candidacy = new Candidacy(group, views, disk, electionTimer);
-        this.followers = new Followers(group, peers);
-        this.handovers = new Handovers(group, peers);
+        this.candidacy = new Candidacy(group, views, disk, isAdmitted);
+        this.followers = new Followers(group, peers, views, succession);
+        this.handovers = new Handovers(group, peers, succession.newPause());
         this.leaderships = view -> new LeaderContext(
                 group,
                 view.epoch(),
                 views,
-                changes,
-                milestones,
+                core.changes(),
+                core.milestones(),
                 log,
                 snapshots,
                 new QuorumCheck(group, views),
@@ -79,32 +98,30 @@ public final class RoleFlows {
 
     /** A follower waits for its election timer. */
     private Flux<Event> follower(RaftView view) {
-        return electionTimer
-                .follower(view.epoch())
-                .transform(candidacy::unlessDiskStalls)
-                .transform(candidacy::unlessOthersGoFirst);
+        return candidacy.check(electionTimer.follower(view.epoch()), view.role());
     }
 
     /** A candidate collects votes, while its timer runs. */
     private Flux<Event> candidate(RaftView view) {
         return Flux.merge(
                 voteRound.collect(view).takeUntilOther(candidacy.betterCandidates(view)),
-                electionTimer
-                        .ballot(view.epoch(), view.role() == Role.PRE_CANDIDATE)
-                        .repeat()
-                        .transform(candidacy::unlessDiskStalls));
+                candidacy.check(
+                        electionTimer
+                                .ballot(view.epoch(), view.role() == Role.PRE_CANDIDATE)
+                                .repeat(),
+                        view.role()));
     }
 
     /** A leader replicates, changes the membership or hands over, and checks that it still has a quorum and a disk. */
     private Flux<Event> leader(RaftView view) {
         LeaderContext leadership = leaderships.apply(view);
-        electionTimer
-                .leads(view.term())
-                .ifPresent(lost -> leadership.group().probations().failed(lost, "was lost as the leader"));
+        GroupContext group = leadership.group();
+        LeaderSpeed speed =
+                new LeaderSpeed(group, succession, wasAsked || group.host().isShared());
         Flux<Event> proposals = Flux.merge(
-                new MembershipChange(leadership, followers::isReady).steps(),
-                new PreferredLeaders(leadership, followers::isReady, connections).handovers(),
-                new LeaderReplacement(leadership, peers, connections, candidacy).events());
+                new MembershipChange(leadership, followers).steps(),
+                new PreferredLeaders(leadership, followers::isReady, succession, connections).handovers(),
+                new LeaderReplacement(leadership, speed, peers, this).events());
         return Flux.merge(
                 followers.replicate(leadership),
                 handovers.watch(view, proposals),
@@ -114,8 +131,41 @@ public final class RoleFlows {
 
     /** Switches to the role of this view; on the loop only. */
     public void enter(RaftView view) {
-        candidacy.onRole(view);
+        if (view.role() == Role.FOLLOWER) {
+            candidacy.onFollowing(view.epoch());
+            wasAsked = false;
+        } else if (view.role() == Role.LEADER) {
+            electionTimer.onLeading(view.term());
+            handovers.formerLeader().takeLost().ifPresent(succession.probations()::onLost);
+        } else if (view.isHandover()) {
+            handovers.formerLeader().onResigning();
+            wasAsked = true;
+        }
         roleChanges.emitNext(view, FAIL_FAST);
+    }
+
+    /** A leader was heard, or a vote was given. */
+    public void onContact() {
+        electionTimer.contact();
+        RaftView view = views.get();
+        if (view.leader() != null) {
+            handovers.formerLeader().onHeard(view.leader(), view.term());
+        }
+    }
+
+    /** A vote of this node is on disk, and has left. */
+    public void onVoteSent() {
+        candidacy.onVoteSent();
+        electionTimer.onVoteSent();
+    }
+
+    /** Another member misses the leader too, and has got its answer. */
+    public void onPreVoted(PreVote request, boolean isGranted) {
+        if (isGranted) {
+            candidacy.onGrantedPreVote(request);
+        } else {
+            electionTimer.onRefusedPreVote();
+        }
     }
 
     public ElectionTimer electionTimer() {

@@ -47,6 +47,7 @@ final class VoteRound {
         this.group = group;
     }
 
+    // snippet: votes
     /** One round of a pre-candidate or candidate. The event holds the answers as they came. */
     Mono<BallotClosed> collect(RaftView view) {
         RaftRequest request = request(view);
@@ -58,6 +59,7 @@ final class VoteRound {
                 .last(nothing)
                 .map(count -> new BallotClosed(view.epoch(), count.ballots()));
     }
+    // end
 
     private static RaftRequest request(RaftView view) {
         EntryId last = view.log().lastEntry();

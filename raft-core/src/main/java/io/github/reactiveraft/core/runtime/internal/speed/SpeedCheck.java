@@ -1,26 +1,27 @@
 package io.github.reactiveraft.core.runtime.internal.speed;
 
-import static io.github.reactiveraft.core.runtime.internal.group.SpeedMeter.UNKNOWN;
+import static io.github.reactiveraft.core.runtime.internal.leadership.Figures.UNKNOWN;
 import static reactor.core.publisher.Sinks.EmitFailureHandler.FAIL_FAST;
 
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.Role;
 import io.github.reactiveraft.api.model.Bytes;
-import io.github.reactiveraft.api.model.RaftResponse.Forwarded;
-import io.github.reactiveraft.api.session.Fields;
-import io.github.reactiveraft.core.protocol.Quorum;
+import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.core.protocol.RaftView;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.group.SpeedMeter;
+import io.github.reactiveraft.core.runtime.internal.leadership.Figures;
+import io.github.reactiveraft.core.runtime.internal.leadership.Link;
+import io.github.reactiveraft.core.runtime.internal.leadership.SpeedTable;
+import io.github.reactiveraft.core.runtime.internal.leadership.Succession;
 import io.github.reactiveraft.core.runtime.internal.loop.RaftLoop;
 import io.github.reactiveraft.core.runtime.internal.peer.MessageType;
 import io.github.reactiveraft.core.runtime.internal.peer.PeerClients;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.Optional;
+import java.util.SortedMap;
 import org.slf4j.Logger;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -31,13 +32,6 @@ import reactor.core.publisher.Sinks;
  * {@link SpeedRounds} while it leads. On a host, the catalog's group does this for all groups. On the loop only.
  */
 public final class SpeedCheck {
-
-    /** A ping carries only this part of the bytes that it stands for, because the link may be full already. */
-    private static final int PADDING_PART = 8;
-
-    private static final int MAX_PADDING_BYTES = 256 * 1024;
-
-    static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     /** A timer shows pauses by being late. Until it does, it runs rarely, and unevenly, to miss no regular pauses. */
     private static final List<Duration> QUIET_TICKS =
@@ -52,24 +46,25 @@ public final class SpeedCheck {
     private final GroupContext group;
     private final RaftLoop loop;
     private final PeerClients peers;
+    private final Succession succession;
+    private final Pings pings;
     private final Mono<?> write;
 
-    /** The pings that the leader has asked for. */
-    private final Sinks.Many<Probe> probes = Sinks.many().multicast().directBestEffort();
-
-    /** @param sparesLeader whether the leader's links are full already */
-    private record Probe(int paddingBytes, boolean sparesLeader) {}
+    /** The pings that the leader has asked for, each with the load that they stand for. */
+    private final Sinks.Many<Long> probes = Sinks.many().multicast().directBestEffort();
 
     private int ticksLeft;
     private int quietTurn;
-    private long roundTrip = UNKNOWN;
+
     private long bestRoundTrip = Long.MAX_VALUE;
 
     /** @param write appends an entry that changes nothing, so that all disks have something to be measured by */
-    public SpeedCheck(GroupContext group, RaftLoop loop, PeerClients peers, Mono<?> write) {
+    public SpeedCheck(GroupContext group, RaftLoop loop, PeerClients peers, Succession succession, Mono<?> write) {
         this.group = group;
         this.loop = loop;
         this.peers = peers;
+        this.succession = succession;
+        this.pings = new Pings(group);
         this.write = write;
     }
 
@@ -78,13 +73,13 @@ public final class SpeedCheck {
         if (group.host().isShared()) {
             return Flux.empty();
         }
-        group.probations().tell(sentence -> logger.info("node={} {}", group.logName(), sentence));
+        succession.probations().tell(sentence -> logger.info("node={} {}", group.logName(), sentence));
         Flux<?> rounds = loop.milestones()
                 .distinctUntilChanged(view -> List.of(view.term(), view.role() == Role.LEADER))
                 .switchMap(view -> view.role() == Role.LEADER
-                        ? new SpeedRounds(group, loop::view, peers, this::take, write).run()
+                        ? new SpeedRounds(group, loop::view, peers, succession, pings, this::take).run(write)
                         : Flux.empty());
-        return Flux.merge(pauses(), rounds, probes.asFlux().onBackpressureDrop().concatMap(this::measureRoundTrip, 0));
+        return Flux.merge(pauses(), rounds, probes());
     }
 
     private Flux<Long> pauses() {
@@ -104,43 +99,40 @@ public final class SpeedCheck {
                 });
     }
 
-    /** Measures how long this member would wait for a majority if it led, and had so many bytes in flight. */
-    private Mono<?> measureRoundTrip(Probe probe) {
-        RaftView view = loop.view();
-        Bytes padding = Bytes.of(new byte[probe.paddingBytes()]);
-        long sentAt = group.time().nanos();
-        Set<NodeId> answered = new TreeSet<>(List.of(group.self()));
-        return Flux.fromIterable(peers.voters())
-                .filter(peer -> !probe.sparesLeader() || !peer.id().equals(view.leader()))
-                .flatMap(peer -> peer.askBehindData(MessageType.PING.message(padding), TIMEOUT)
-                        .filter(reply -> reply.response() instanceof Forwarded)
-                        .doOnNext(reply -> answered.add(peer.id())))
-                .filter(reply -> new Quorum(view.membership()).isReached(answered::contains))
-                .next()
-                .doOnNext(reached -> {
-                    long taken = group.time().nanos() - sentAt;
-                    long ofPadding = probe.paddingBytes() == 0 ? 0 : taken - Math.min(taken, bestRoundTrip);
-                    // Only half counts, because a link with room for twice the load has no queue.
-                    roundTrip = taken + (PADDING_PART / 2 - 1) * ofPadding;
-                });
+    /** Each ping ends with its timeout, which limits how many overlap. */
+    private Flux<?> probes() {
+        return probes.asFlux()
+                .flatMap(
+                        byteCount -> Flux.fromIterable(peers.members())
+                                .flatMap(peer -> pings.probe(peer, byteCount), Membership.MAX_MEMBERS),
+                        Integer.MAX_VALUE);
     }
 
-    /** This member's figures since the last call, with this round trip. */
-    private Figures take(long measuredRoundTrip) {
-        noteRoundTrip(measuredRoundTrip);
+    /** This member's figures since the last call. */
+    private Figures take() {
+        RaftView view = loop.view();
+        SortedMap<NodeId, Link> links = pings.links();
+        long roundTrip = SpeedTable.untilMajority(
+                group.self(),
+                view.membership().voters(),
+                voter -> Optional.ofNullable(links.get(voter))
+                        .map(Link::roundTrip)
+                        .orElse(UNKNOWN));
+        noteRoundTrip(roundTrip);
         SpeedMeter.Sample sample = group.speed().take();
-        NodeId leader = loop.view().leader();
+        NodeId leader = view.leader();
         boolean hasFullLink = leader != null && group.speed().takeLinkWasFull(leader);
         return sample.isExcused()
-                ? Figures.NONE
+                ? new Figures(UNKNOWN, UNKNOWN, UNKNOWN, UNKNOWN, UNKNOWN, false, false, links)
                 : new Figures(
                         sample.pauses(),
                         sample.write(),
                         sample.writing(),
-                        measuredRoundTrip,
+                        roundTrip,
                         bestRoundTrip,
                         sample.hasLed(),
-                        hasFullLink);
+                        hasFullLink,
+                        links);
     }
 
     private void noteRoundTrip(long nanos) {
@@ -167,23 +159,19 @@ public final class SpeedCheck {
     }
 
     private Bytes answer(NodeId asker, SpeedMessage question) {
-        Fields in = question.first();
-        long paddingBytes = in.number();
-        boolean sparesLeader = in.flag();
-        long toldRoundTrip = in.number();
+        SpeedRounds.Question asked = SpeedRounds.Question.decode(question.first());
         Figures figures = Figures.NONE;
         if (asker.equals(loop.view().leader()) && !group.host().isShared()) {
-            question.tell(group.probations(), loop.view().membership()::hasMember);
-            group.probations().slowMembers(question.slowMembers());
-            noteRoundTrip(toldRoundTrip);
-            figures = take(roundTrip);
-            roundTrip = UNKNOWN;
-            if (paddingBytes >= 0) {
-                probes.emitNext(
-                        new Probe((int) Math.min(paddingBytes / PADDING_PART, MAX_PADDING_BYTES), sparesLeader),
-                        FAIL_FAST);
+            question.tell(succession.probations(), loop.view().membership()::hasMember);
+            succession.onRound(question.table(), question.slowMembers());
+            noteRoundTrip(asked.roundTrip());
+            figures = take();
+            if (asked.byteCount() < 0) {
+                pings.forgetBandwidths();
+            } else {
+                probes.emitNext(asked.byteCount(), FAIL_FAST);
             }
         }
-        return SpeedMessage.encode(figures.encode(), group.probations(), Collections.emptySortedMap());
+        return SpeedMessage.answer(figures, succession.probations()).encode();
     }
 }

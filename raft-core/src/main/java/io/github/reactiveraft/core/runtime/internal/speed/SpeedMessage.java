@@ -4,12 +4,15 @@ import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.session.Fields;
-import io.github.reactiveraft.core.runtime.internal.group.Probations;
-import io.github.reactiveraft.core.runtime.internal.group.Slowness;
-import java.util.ArrayList;
+import io.github.reactiveraft.core.runtime.internal.leadership.Figures;
+import io.github.reactiveraft.core.runtime.internal.leadership.Probations;
+import io.github.reactiveraft.core.runtime.internal.leadership.Slowness;
+import io.github.reactiveraft.core.runtime.internal.leadership.SpeedTable;
+import io.github.reactiveraft.core.runtime.internal.leadership.Succession;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -21,11 +24,30 @@ record SpeedMessage(List<String> lines) {
 
     private static final String FAILED = "failed ";
     private static final String SLOW = "slow ";
+    private static final String ROW = "row ";
 
-    static Bytes encode(String first, Probations probations, SortedMap<NodeId, Slowness> slow) {
-        List<String> lines = new ArrayList<>(List.of(first));
-        probations.encode().forEach(line -> lines.add(FAILED + line));
-        slow.forEach((member, slowness) -> lines.add(SLOW + Fields.line(member, slowness.encode())));
+    static SpeedMessage answer(Figures own, Probations probations) {
+        return new SpeedMessage(List.of(own.encode())).with(FAILED, probations.encode().stream());
+    }
+
+    /** Carries the result of the last round, so that each member can go on with it as the next leader. */
+    static SpeedMessage question(String first, Succession known) {
+        return new SpeedMessage(List.of(first))
+                .with(FAILED, known.probations().encode().stream())
+                .with(SLOW, lines(known.slowMembers(), Slowness::encode))
+                .with(ROW, lines(known.speeds().latest().rows(), Figures::encode));
+    }
+
+    private static <T> Stream<String> lines(SortedMap<NodeId, T> values, Function<T, String> encoder) {
+        return values.entrySet().stream().map(one -> Fields.line(one.getKey(), encoder.apply(one.getValue())));
+    }
+
+    private SpeedMessage with(String kind, Stream<String> more) {
+        return new SpeedMessage(
+                Stream.concat(lines.stream(), more.map(line -> kind + line)).toList());
+    }
+
+    Bytes encode() {
         return Bytes.of(Codec.utf8().encode(String.join("\n", lines)));
     }
 
@@ -42,9 +64,17 @@ record SpeedMessage(List<String> lines) {
     }
 
     SortedMap<NodeId, Slowness> slowMembers() {
-        SortedMap<NodeId, Slowness> slow = new TreeMap<>();
-        of(SLOW).forEach(in -> slow.put(in.host(), Slowness.decode(in)));
-        return slow;
+        return byMember(SLOW, Slowness::decode);
+    }
+
+    SpeedTable table() {
+        return new SpeedTable(byMember(ROW, Figures::decode));
+    }
+
+    private <T> SortedMap<NodeId, T> byMember(String kind, Function<Fields, T> decoder) {
+        SortedMap<NodeId, T> values = new TreeMap<>();
+        of(kind).forEach(in -> values.put(in.host(), decoder.apply(in)));
+        return values;
     }
 
     private Stream<Fields> of(String kind) {

@@ -289,8 +289,7 @@ class ExecutionStageTest extends FrontendFixture {
                 given.oneWay(),
                 given.heap(),
                 given.queueTime(),
-                bench.speed,
-                bench.probations);
+                bench.speed);
     }
 
     private void submit(long... commands) {

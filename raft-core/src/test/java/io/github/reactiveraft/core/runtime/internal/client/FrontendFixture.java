@@ -73,8 +73,7 @@ class FrontendFixture {
                 new OneWayPeers(),
                 heap,
                 given.queueTime(),
-                bench.speed,
-                bench.probations);
+                bench.speed);
         ClientFrontend<Long, Long, Long> frontend = new ClientFrontend<>(
                 lab.loop,
                 machine,

@@ -3,6 +3,7 @@ package io.github.reactiveraft.core.runtime.internal.group;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.reactiveraft.core.runtime.Bench;
+import io.github.reactiveraft.core.runtime.internal.leadership.Figures;
 import java.time.Duration;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -21,7 +22,7 @@ class SpeedMeterTest {
         meter.paused(600);
 
         assertThat(meter.take()).isEqualTo(new SpeedMeter.Sample(100_000_000, 100_000_000, 300, false, false));
-        assertThat(meter.take()).isEqualTo(new SpeedMeter.Sample(SpeedMeter.UNKNOWN, 0, 0, false, false));
+        assertThat(meter.take()).isEqualTo(new SpeedMeter.Sample(Figures.UNKNOWN, 0, 0, false, false));
     }
 
     @Test

@@ -75,10 +75,9 @@ class ElectionTimerTest {
         ElectionTimer timer = timer();
 
         bench.script(() -> timer.follower(1))
-                .then(timer::voteWaits)
                 .thenAwait(ofMillis(1_200))
-                .expectNext(LAPSED, new ElectionTimeout(1, false))
-                .then(timer::voteSent)
+                .expectNext(LAPSED, TIMED_OUT)
+                .then(timer::onVoteSent)
                 .expectNoEvent(MIN)
                 .expectNext(LAPSED)
                 .expectNoEvent(ofMillis(277))
@@ -93,7 +92,7 @@ class ElectionTimerTest {
 
         StepVerifier.Step<Event> script = bench.script(() -> timer.follower(1));
         for (int i = 0; i < 100; i++) {
-            script = script.expectNoEvent(ofMillis(499)).then(timer::restart);
+            script = script.expectNoEvent(ofMillis(499)).then(timer::contact);
         }
         script.expectNoEvent(MIN)
                 .expectNext(LAPSED)
@@ -111,7 +110,7 @@ class ElectionTimerTest {
                 .expectNoEvent(MIN)
                 .expectNext(LAPSED)
                 .expectNoEvent(ofMillis(200))
-                .then(timer::restart)
+                .then(timer::contact)
                 .expectNoEvent(MIN)
                 .expectNext(LAPSED)
                 .expectNoEvent(ofMillis(400))
@@ -127,7 +126,7 @@ class ElectionTimerTest {
         bench.script(() -> timer.follower(1))
                 .then(() -> bench.standStill(2_000))
                 .expectNoEvent(ofMillis(899))
-                .then(timer::restart)
+                .then(timer::contact)
                 .expectNoEvent(MIN)
                 .expectNext(LAPSED)
                 .thenCancel()
@@ -182,7 +181,7 @@ class ElectionTimerTest {
 
         for (int i = 0; i < 6_000; i++) {
             bench.passMillis(10);
-            timer.restart();
+            timer.contact();
         }
 
         assertThat(bench.loop.runCount()).isLessThanOrEqualTo(60 * 5);
@@ -240,7 +239,7 @@ class ElectionTimerTest {
                 .expectNoEvent(MIN)
                 .expectNext(LAPSED)
                 .expectNoEvent(ofMillis(100))
-                .then(timer::refusedPreVote)
+                .then(timer::onRefusedPreVote)
                 .expectNext(TIMED_OUT)
                 .thenCancel()
                 .verify(Bench.TIMEOUT);
@@ -253,7 +252,7 @@ class ElectionTimerTest {
 
         bench.script(() -> timer.follower(1))
                 .expectNoEvent(ofMillis(400))
-                .then(timer::refusedPreVote)
+                .then(timer::onRefusedPreVote)
                 .expectNoEvent(ofMillis(100))
                 .expectNext(LAPSED, TIMED_OUT)
                 .thenCancel()
@@ -270,7 +269,7 @@ class ElectionTimerTest {
                 .expectNext(LAPSED)
                 .expectNoEvent(ofMillis(100))
                 .then(timer::contact)
-                .then(timer::refusedPreVote)
+                .then(timer::onRefusedPreVote)
                 .expectNoEvent(ofMillis(100))
                 .then(timer::contact)
                 .expectNoEvent(MIN)
@@ -288,7 +287,7 @@ class ElectionTimerTest {
                 .then(() -> timer.expireEarly(1))
                 .expectNext(LAPSED)
                 .expectNoEvent(ofMillis(10))
-                .then(timer::refusedPreVote)
+                .then(timer::onRefusedPreVote)
                 .expectNext(TIMED_OUT)
                 .thenCancel()
                 .verify(Bench.TIMEOUT);

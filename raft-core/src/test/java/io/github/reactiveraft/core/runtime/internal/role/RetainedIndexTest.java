@@ -79,11 +79,11 @@ class RetainedIndexTest {
                 bench.group(),
                 bench.clients(() -> view),
                 new ConnectionCheck(bench.group(), bench.clients(() -> view), () -> view, () -> true),
-                () -> view,
-                changes,
-                changes,
+                new RoleFlows.Views(() -> view, changes, changes),
                 tail,
                 shelf,
-                new DiskHealth(bench.group()));
+                new DiskHealth(bench.group()),
+                bench.succession,
+                admitted -> true);
     }
 }

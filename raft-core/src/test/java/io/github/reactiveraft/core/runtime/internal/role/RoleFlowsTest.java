@@ -70,6 +70,19 @@ class RoleFlowsTest {
     }
 
     @Test
+    void voteThatWaitsForTheDiskHoldsBackAnElection() {
+        as(Role.FOLLOWER, 1)
+                .then(roles.candidacy()::onVoteWaits)
+                .thenAwait(MAX)
+                .expectNext(new ContactLapsed(1), new ElectionTimeout(1, false))
+                .then(roles::onVoteSent)
+                .thenAwait(MAX)
+                .expectNext(new ContactLapsed(1), new ElectionTimeout(1))
+                .thenCancel()
+                .verify(Bench.TIMEOUT);
+    }
+
+    @Test
     void contactRestartsTheTimer() {
         StepVerifier.Step<Event> script = as(Role.FOLLOWER, 1);
         for (int i = 0; i < 20; i++) {
@@ -114,9 +127,9 @@ class RoleFlowsTest {
         runAs(Role.FOLLOWER, 1);
         enter(Role.PRE_CANDIDATE, 2);
 
-        roles.candidacy().preVoted(rival(0), true);
+        roles.onPreVoted(rival(0), true);
         boolean isCancelledByEqual = bench.n3.last().isCancelled();
-        roles.candidacy().preVoted(rival(1), true);
+        roles.onPreVoted(rival(1), true);
 
         assertThat(isCancelledByEqual).as("whose name comes later").isFalse();
         assertThat(bench.n3.last().isCancelled()).isTrue();
@@ -128,7 +141,7 @@ class RoleFlowsTest {
         enter(Role.PRE_CANDIDATE, 2);
         enter(Role.PRE_CANDIDATE, 3);
 
-        roles.candidacy().preVoted(rival(1), true);
+        roles.onPreVoted(rival(1), true);
 
         assertThat(bench.n3.last().isCancelled()).isFalse();
     }
@@ -204,9 +217,7 @@ class RoleFlowsTest {
                         assertThat(List.of(bench.n2.last(), bench.n3.last())).allMatch(ScriptedPeer.Call::isCancelled))
                 .then(() -> calls().forEach(ScriptedPeer.Call::accept));
         for (int i = 0; i < 20; i++) {
-            script = script.then(this::changed)
-                    .then(roles.electionTimer()::restart)
-                    .expectNoEvent(Words.HEARTBEAT);
+            script = script.then(this::changed).then(roles::onContact).expectNoEvent(Words.HEARTBEAT);
         }
         script.thenCancel().verify(Bench.TIMEOUT);
 
@@ -329,12 +340,12 @@ class RoleFlowsTest {
                 bench.group(),
                 bench.clients(() -> view),
                 new ConnectionCheck(bench.group(), bench.clients(() -> view), () -> view, () -> true),
-                () -> view,
-                changes,
-                changes,
+                new RoleFlows.Views(() -> view, changes, changes),
                 tail,
                 bench.catalog(null),
-                disk);
+                disk,
+                bench.succession,
+                admitted -> true);
     }
 
     private void enter(Role role, long epoch) {

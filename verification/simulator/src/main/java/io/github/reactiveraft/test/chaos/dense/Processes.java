@@ -31,7 +31,6 @@ final class Processes {
     private final Callers callers;
     private final SortedMap<Integer, Caller> members = new TreeMap<>();
     private final SortedMap<NodeId, Caller> remote = new TreeMap<>();
-    
 
     Processes(DensePlan plan, Deployment deployment, Workload workload, Callers callers) {
         this.plan = plan;
@@ -72,8 +71,6 @@ final class Processes {
     void endAll() {
         all().forEach(process -> process.end.tryEmitValue(true));
     }
-
-    
 
     /** Names those with calls that have not ended. */
     List<String> waiting() {

@@ -6,10 +6,8 @@ import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.api.RaftStatus;
-import io.github.reactiveraft.core.runtime.internal.group.Slowness;
 import io.github.reactiveraft.test.chaos.verdict.Finding;
 import io.github.reactiveraft.test.chaos.verdict.Findings;
-import io.github.reactiveraft.test.chaos.verdict.KnownLimit;
 import io.github.reactiveraft.test.sim.SimNetwork;
 import io.github.reactiveraft.test.sim.Simulation;
 import java.time.Duration;
@@ -21,7 +19,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -152,8 +149,8 @@ public final class ServingCheck<C, Q, R> {
         Diagnosis diagnosis = member.diagnosis();
         // The simulated clocks are wrong, which a member reports only if nothing else is.
         if (member.health().isReady() || diagnosis.isHealthy() || diagnosis.cause() == Diagnosis.Cause.CLOCK) {
-            return Optional.of(explained(
-                    Finding.wording(describe(member.id() + " claims to be well, but fails with " + failure)), failure));
+            return Optional.of(
+                    Finding.wording(describe(member.id() + " claims to be well, but fails with " + failure)));
         }
         boolean namesConnection = Stream.concat(diagnosis.members().stream(), Stream.of(leader))
                 .anyMatch(peer ->
@@ -170,27 +167,7 @@ public final class ServingCheck<C, Q, R> {
 
     private Finding notServed(RaftClient<C, Q, R> client, String what) {
         RaftException last = lastFailures.get(client);
-        return explained(Finding.progress(describe(what + (last == null ? "" : ", but fails with " + last))), last);
-    }
-
-    private Finding explained(Finding finding, @Nullable RaftException failure) {
-        boolean isExplained =
-                (failure instanceof RaftException.SessionExpired || failure instanceof RaftException.OutcomeUnknown)
-                        && group.leader()
-                                .map(RaftStatus::node)
-                                .filter(this::isSlowAndCutOff)
-                                .isPresent();
-        return isExplained ? finding.expectedAs(KnownLimit.SLOW_LEADER_STAYS) : finding;
-    }
-
-    private boolean isSlowAndCutOff(NodeId leader) {
-        List<RaftNode<C, Q, R>> members = group.members().get();
-        return !isSound.test(leader)
-                && members.stream().anyMatch(other -> !other.id().equals(leader) && !isConnected(leader, other.id()))
-                && members.stream()
-                        .filter(member -> member.id().equals(leader))
-                        .flatMap(member -> SlownessEvidence.of(member).stream())
-                        .anyMatch(own -> own.isConfirmed() && own.kind() == Slowness.Kind.DISK);
+        return Finding.progress(describe(what + (last == null ? "" : ", but fails with " + last)));
     }
 
     private boolean isConnected(NodeId one, NodeId other) {

@@ -9,16 +9,8 @@ package io.github.reactiveraft.test.chaos.verdict;
 public enum KnownLimit {
 
     /**
-     * The condition: a call fails with an expired session or an unknown outcome, and the leader has a faulty machine,
-     * has confirmed that its own disk is slow, and is not connected both ways with another member that runs.
-     */
-    SLOW_LEADER_STAYS("A leader with a slow disk does not give way while it is cut off from a follower, although the"
-            + " others could do without it. Writes are then so slow that sessions expire, and the members report no"
-            + " problem. It should hand over."),
-
-    /**
-     * The condition: the leader had evidence of its own slowness when the faults ended, that slowness is confirmed and
-     * ongoing when it hands over, and it does so once, in the first 3 s after the cluster has converged.
+     * The condition: the leader had slow figures when the faults ended, its latest ones still call for a handover when
+     * it hands over, and it does so once, in the first 3 s after the cluster has converged.
      */
     HANDOVER_AFTER_SLOWNESS("A leader judges its speed by figures that are up to two rounds old, so it may hand over"
             + " just after its slowness has ended."),

@@ -41,18 +41,18 @@ class FindingsTest {
     @Test
     void knownLimitIsCountedAndHidesNoOtherFinding() {
         Verdicts verdicts = findings.judge("", () -> {
-            findings.expect(KnownLimit.SLOW_LEADER_STAYS, Finding.progress("slow"));
+            findings.expect(KnownLimit.HANDOVER_AFTER_SLOWNESS, Finding.progress("slow"));
             findings.add(Finding.progress("stuck"));
         });
 
-        assertThat(verdicts.expected()).containsExactly(KnownLimit.SLOW_LEADER_STAYS);
+        assertThat(verdicts.expected()).containsExactly(KnownLimit.HANDOVER_AFTER_SLOWNESS);
         assertThat(verdicts.violation().orElseThrow()).contains("stuck");
     }
 
     @Test
     void findingOnSafetyIsNeverExpected() {
         Verdicts verdicts =
-                findings.judge("", () -> findings.expect(KnownLimit.SLOW_LEADER_STAYS, Finding.safety("lost")));
+                findings.judge("", () -> findings.expect(KnownLimit.HANDOVER_AFTER_SLOWNESS, Finding.safety("lost")));
 
         assertThat(verdicts.expected()).isEmpty();
         assertThat(verdicts.violations()).containsOnlyKeys(Finding.Kind.SAFETY);

@@ -1,4 +1,4 @@
-package io.github.reactiveraft.core.runtime.internal.group;
+package io.github.reactiveraft.core.runtime.internal.leadership;
 
 import static io.github.reactiveraft.core.runtime.Words.N2;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -11,8 +11,10 @@ import org.junit.jupiter.api.Test;
 
 class ProbationsTest {
 
+    private static final LeaderPolicy SET = LeaderPolicy.DEFAULTS.withFirstProbation(Duration.ofSeconds(30));
+
     private final Bench bench = new Bench();
-    private final Probations probations = bench.probations;
+    private final Probations probations = new Probations(bench.time, SET);
 
     @Test
     void doublesUpToFifteenMinutes() {
@@ -26,7 +28,7 @@ class ProbationsTest {
 
         Stream<Long> seconds = Stream.generate(() -> {
             bench.pass(Duration.ofSeconds(10));
-            shorter.failed(N2, "failed");
+            shorter.onLost(N2);
             return shorter.timeLeft(N2).toSeconds();
         });
 
@@ -40,14 +42,14 @@ class ProbationsTest {
         bench.pass(Duration.ofMinutes(30));
         assertThat(secondsAfterAFailure()).isEqualTo(120);
 
-        bench.pass(Duration.ofMinutes(90));
+        bench.pass(Duration.ofMinutes(120));
         assertThat(probations.encode()).isEmpty();
         assertThat(secondsAfterAFailure()).isEqualTo(30);
     }
 
     @Test
     void countsOnceWhatManyGroupsNotice() {
-        probations.failed(N2, "failed");
+        probations.onLost(N2);
         bench.pass(Duration.ofSeconds(2));
 
         assertThat(secondsAfterAFailure()).isEqualTo(28);
@@ -55,18 +57,47 @@ class ProbationsTest {
 
     @Test
     void copiesThatTravelSlowlyDoNotProlongAProbation() {
-        Probations other = new Probations(bench.time, LeaderPolicy.DEFAULTS);
-        probations.failed(N2, "failed");
+        Probations other = new Probations(bench.time, SET);
+        probations.onLost(N2);
 
         for (int hop = 0; hop < 15; hop++) {
             tell(probations, other);
-            assertThat(other.isOnProbation(N2)).isTrue();
+            assertThat(other.has(N2)).isTrue();
             tell(other, probations);
         }
         bench.pass(Duration.ofSeconds(1));
 
-        assertThat(probations.avoided()).isEmpty();
-        assertThat(other.avoided()).isEmpty();
+        assertThat(probations.from(1)).isEmpty();
+        assertThat(other.from(1)).isEmpty();
+    }
+
+    @Test
+    void firstLossIsOnlyRememberedUnlessTheProbationIsSet() {
+        Probations unset = new Probations(bench.time, LeaderPolicy.DEFAULTS);
+        Probations next = new Probations(bench.time, LeaderPolicy.DEFAULTS);
+
+        unset.onLost(N2);
+        assertThat(unset.has(N2)).isFalse();
+
+        bench.pass(Duration.ofMinutes(20));
+        tell(unset, next);
+        assertThat(next.has(N2)).isFalse();
+        next.onLost(N2);
+        assertThat(next.timeLeft(N2)).hasSeconds(30);
+
+        bench.pass(Duration.ofMinutes(20));
+        unset.onLost(N2);
+        assertThat(unset.has(N2)).as("a loss is forgotten after half an hour").isFalse();
+    }
+
+    @Test
+    void firstSlownessStartsAProbationAlsoRightAfterALoss() {
+        Probations unset = new Probations(bench.time, LeaderPolicy.DEFAULTS);
+
+        unset.onLost(N2);
+        unset.onRecovered(N2);
+
+        assertThat(unset.timeLeft(N2)).hasSeconds(30);
     }
 
     private void tell(Probations from, Probations to) {
@@ -76,9 +107,9 @@ class ProbationsTest {
     }
 
     private int secondsAfterAFailure() {
-        probations.failed(N2, "failed");
+        probations.onLost(N2);
         int seconds = 0;
-        for (; probations.isOnProbation(N2); seconds++) {
+        for (; probations.has(N2); seconds++) {
             bench.pass(Duration.ofSeconds(1));
         }
         return seconds;

@@ -5,16 +5,17 @@ import io.github.reactiveraft.api.RaftTiming;
 import io.github.reactiveraft.core.protocol.RaftView;
 import java.time.Duration;
 import java.util.List;
+import java.util.random.RandomGenerator;
 
 /**
- * Remembers whether leaders were heard in time, and moves a follower's election timeout within its range (ADR 0019). If
- * a leader that was always punctual falls silent, it is probably gone. If one was late lately, it is probably late
- * again. On the loop only.
+ * Chooses the lengths of election timeouts. They are random (§5.2), but a follower's is moved within its range (ADR
+ * 0019). If a leader that was always punctual falls silent, it is probably gone. If one was late lately, it is probably
+ * late again. On the loop only.
  */
-final class AdaptiveElectionTimeout {
+final class ElectionTimeouts {
 
     /** A leader is judged after so many shortest timeouts. Until then, it or this node may just have started. */
-    private static final int PROBATION = 10;
+    private static final int JUDGED_AFTER = 10;
 
     /** A delay is remembered for so many shortest timeouts, also under the next leaders. */
     private static final int MEMORY = 1_200;
@@ -25,6 +26,11 @@ final class AdaptiveElectionTimeout {
     /** After a delay, this share of the range is left out. */
     private static final double SKIPPED = 1.0 / 4;
 
+    /** If the leader is probably down, the next member starts an election within this part of the shortest timeout. */
+    private static final int FIRST_TURN_PART = 8;
+
+    private final RandomGenerator random;
+    private final ElectionBackoff backoff = new ElectionBackoff();
     private final long shortest;
     private final long range;
     private final long longestGap;
@@ -35,30 +41,50 @@ final class AdaptiveElectionTimeout {
     private long lateAt;
     private boolean wasLate;
 
-    AdaptiveElectionTimeout(RaftTiming timing) {
+    ElectionTimeouts(RaftTiming timing, RandomGenerator random) {
+        this.random = random;
         this.shortest = timing.electionTimeoutMin().toNanos();
         this.range = timing.electionTimeoutMax().toNanos() - shortest;
         this.longestGap = (timing.heartbeat().toNanos() + shortest) / 2;
     }
 
     /** The leader of this term was heard. */
-    void heard(long leaderTerm, long now) {
+    void onHeard(long leaderTerm, long now) {
+        backoff.onLeader(leaderTerm);
         if (leaderTerm != term) {
             term = leaderTerm;
             firstHeardAt = now;
-        } else if (now - lastHeardAt > longestGap && !isOnProbation()) {
+        } else if (now - lastHeardAt > longestGap && !isLeaderNew()) {
             wasLate = true;
             lateAt = now;
         }
         lastHeardAt = now;
     }
 
-    /**
-     * The timeout for the present silence.
-     *
-     * @param drawn at random from the whole range
-     */
-    Duration timeout(Duration drawn, RaftView view) {
+    void onLeading(long ledTerm) {
+        backoff.onLeader(ledTerm);
+    }
+
+    /** At random from the whole range. */
+    Duration draw() {
+        return Duration.ofNanos(random.nextLong(shortest, shortest + range));
+    }
+
+    Duration ofBallot(long presentTerm) {
+        return backoff.extend(draw(), presentTerm);
+    }
+
+    /** After the leader's connection has ended, the members' turns are half of the shortest timeout apart. */
+    Duration ofTurn(int turn) {
+        return Duration.ofNanos(shortest * turn / 2 + random.nextLong(0, shortest / FIRST_TURN_PART));
+    }
+
+    /** The timeout for the present silence. */
+    Duration ofFollower(Duration drawn, RaftView view) {
+        return backoff.extend(moved(drawn, view), view.term());
+    }
+
+    private Duration moved(Duration drawn, RaftView view) {
         NodeId leader = view.leader();
         if (leader == null || view.term() != term || !view.membership().hasVoter(view.self())) {
             return drawn;
@@ -67,15 +93,15 @@ final class AdaptiveElectionTimeout {
         if (wasLate && (lastHeardAt - lateAt) / MEMORY < shortest) {
             return at(SKIPPED + (1 - SKIPPED) * chance);
         }
-        if (isOnProbation()) {
+        if (isLeaderNew()) {
             return drawn;
         }
         // Each further turn halves what is left of the range.
         return at(1 - Math.scalb(1 - FIRST_TURN * (1 + chance), -turnAfter(leader, view)));
     }
 
-    private boolean isOnProbation() {
-        return (lastHeardAt - firstHeardAt) / PROBATION < shortest;
+    private boolean isLeaderNew() {
+        return (lastHeardAt - firstHeardAt) / JUDGED_AFTER < shortest;
     }
 
     private Duration at(double share) {

@@ -1,0 +1,94 @@
+package io.github.reactiveraft.core.runtime.internal.leadership;
+
+import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.session.Fields;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * How fast a member was in one round. Times are nanoseconds, or negative if they were not measured.
+ *
+ * @param pauses for how much of each second its process did nothing
+ * @param write how long a write of its log took
+ * @param writing for how much of each second it was writing
+ * @param roundTrip how long it waits for a majority to answer
+ * @param bestRoundTrip the shortest of those since it started
+ * @param hasLed whether it has led a group
+ * @param hasFullLink whether many commands have waited for room on its link to the leader
+ * @param links to the members that have answered it lately
+ */
+public record Figures(
+        long pauses,
+        long write,
+        long writing,
+        long roundTrip,
+        long bestRoundTrip,
+        boolean hasLed,
+        boolean hasFullLink,
+        SortedMap<NodeId, Link> links) {
+
+    /** For a figure that was not measured. */
+    public static final long UNKNOWN = -1;
+
+    public static final Figures NONE =
+            new Figures(UNKNOWN, UNKNOWN, UNKNOWN, UNKNOWN, UNKNOWN, false, false, Collections.emptySortedMap());
+
+    /** Only the shortest links are sent, so that a table of many hosts stays small. */
+    private static final int MOST_SENT_LINKS = 12;
+
+    /** False while a snapshot explains any slowness, and for a member that has not answered. */
+    public boolean isMeasured() {
+        return pauses >= 0;
+    }
+
+    /** The most bytes that were ahead of a ping on any of its links. */
+    public long bytesAhead() {
+        return links.values().stream().mapToLong(Link::bytesAhead).max().orElse(0);
+    }
+
+    public Figures withoutWrites() {
+        return new Figures(pauses, UNKNOWN, UNKNOWN, roundTrip, bestRoundTrip, hasLed, hasFullLink, links);
+    }
+
+    /** The worse of each figure, where this is the earlier round. */
+    Figures worse(Figures later) {
+        SortedMap<NodeId, Link> all = new TreeMap<>(links);
+        later.links.forEach((peer, link) -> all.merge(peer, link, Link::worse));
+        return new Figures(
+                Math.max(pauses, later.pauses),
+                Math.max(write, later.write),
+                Math.max(writing, later.writing),
+                Math.max(roundTrip, later.roundTrip),
+                later.isMeasured() ? later.bestRoundTrip : bestRoundTrip,
+                hasLed || later.hasLed,
+                hasFullLink || later.hasFullLink,
+                all);
+    }
+
+    public String encode() {
+        return Fields.line(pauses, write, writing, roundTrip, bestRoundTrip, hasLed, hasFullLink)
+                + links.entrySet().stream()
+                        .sorted(Map.Entry.comparingByValue(Comparator.comparingLong(Link::roundTrip)))
+                        .limit(MOST_SENT_LINKS)
+                        .map(link -> " " + link.getKey() + " " + link.getValue().encode())
+                        .collect(Collectors.joining());
+    }
+
+    /** Throws {@link IllegalArgumentException} if the fields are malformed. */
+    public static Figures decode(Fields in) {
+        return new Figures(
+                in.number(), in.number(), in.number(), in.number(), in.number(), in.flag(), in.flag(), links(in));
+    }
+
+    private static SortedMap<NodeId, Link> links(Fields in) {
+        SortedMap<NodeId, Link> links = new TreeMap<>();
+        while (in.hasMore()) {
+            links.put(in.host(), Link.decode(in));
+        }
+        return links;
+    }
+}

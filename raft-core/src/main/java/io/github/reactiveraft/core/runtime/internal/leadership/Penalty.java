@@ -1,0 +1,37 @@
+package io.github.reactiveraft.core.runtime.internal.leadership;
+
+import java.time.Duration;
+
+/**
+ * A time that doubles with each repetition of its cause, has a cap, and fades: a member's probation, or a group's pause
+ * after a handover for speed.
+ *
+ * @param level 1 for the first length, and one more for each doubling; 0 if the cause is only remembered
+ * @param at when it began, in nanoseconds
+ */
+record Penalty(int level, long at, Duration length) {
+
+    static final Duration LONGEST = Duration.ofMinutes(15);
+
+    /** Each time this has passed after its end, one level is forgotten. */
+    private static final Duration FADE = Duration.ofMinutes(30);
+
+    /** The level stops growing when the length does. */
+    static Penalty of(Duration first, long level, long at) {
+        int reached = 0;
+        Duration length = Duration.ZERO;
+        for (; reached < level && length.compareTo(LONGEST) < 0 && !first.isZero(); reached++) {
+            length = reached == 0 ? first : length.multipliedBy(2);
+        }
+        return new Penalty(reached, at, length.compareTo(LONGEST) < 0 ? length : LONGEST);
+    }
+
+    /** Negative once it is forgotten. */
+    long levelAt(long now) {
+        return level - Math.max(0, now - at - length.toNanos()) / FADE.toNanos();
+    }
+
+    Duration timeLeft(long now) {
+        return Duration.ofNanos(Math.max(0, length.toNanos() - (now - at)));
+    }
+}

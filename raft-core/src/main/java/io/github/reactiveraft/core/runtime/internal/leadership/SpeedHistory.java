@@ -1,0 +1,30 @@
+package io.github.reactiveraft.core.runtime.internal.leadership;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The tables of the last rounds.
+ *
+ * @param roundCount grows with each round
+ * @param rounds the oldest first
+ * @param worst each member's worst figures in those rounds. A member is compared with these of the others, because
+ *     figures vary
+ */
+public record SpeedHistory(long roundCount, List<SpeedTable> rounds, SpeedTable worst) {
+
+    public static final SpeedHistory NONE = new SpeedHistory(0, List.of(SpeedTable.EMPTY), SpeedTable.EMPTY);
+
+    private static final int KEPT_ROUNDS = 6;
+
+    public SpeedTable latest() {
+        return rounds.get(rounds.size() - 1);
+    }
+
+    public SpeedHistory after(SpeedTable round) {
+        List<SpeedTable> kept = new ArrayList<>(rounds.subList(rounds.size() < KEPT_ROUNDS ? 0 : 1, rounds.size()));
+        kept.add(round);
+        return new SpeedHistory(
+                roundCount + 1, List.copyOf(kept), kept.stream().reduce(SpeedTable.EMPTY, SpeedTable::worse));
+    }
+}

@@ -1,0 +1,162 @@
+package io.github.reactiveraft.core.runtime.internal.leadership;
+
+import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.model.Membership;
+import io.github.reactiveraft.api.spi.NodeTime;
+import io.github.reactiveraft.core.runtime.internal.leadership.HandoverRule.Callers;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Answers "may this member lead, and who is next?" for preferences, the hosts' balancing, transfers, shutdowns, leaders
+ * that give way, and the pausing of idle groups. All groups of a host share one. For any thread.
+ */
+public final class Succession {
+
+    /** Longer than an election. A round that no leader has followed up for so long says nothing of the present. */
+    private static final Duration ROUND_LIFE = Duration.ofSeconds(15);
+
+    private final NodeTime time;
+    private final LeaderPolicy policy;
+    private final Probations probations;
+
+    private volatile Round latest;
+
+    private record Round(SpeedHistory speeds, SortedMap<NodeId, Slowness> slow, long at) {}
+
+    /** How good a leader a member would make, the best first. */
+    enum Rank {
+        PREFERRED,
+        FIT,
+        /** It would hand over if it had won an election, but stays if it is chosen. */
+        FAR,
+        ON_PROBATION,
+        /** It would hand over again. */
+        SLOW
+    }
+
+    public Succession(NodeTime time, LeaderPolicy policy) {
+        this.time = time;
+        this.policy = policy;
+        this.probations = new Probations(time, policy);
+        this.latest = new Round(SpeedHistory.NONE, Collections.emptySortedMap(), time.nanos());
+    }
+
+    /** Whether a member may be given the leadership without need. */
+    public boolean mayLead(NodeId member, Membership members) {
+        return rank(member, members).compareTo(Rank.FAR) <= 0;
+    }
+
+    /** Those that a leader has to hand over to, because an operator prefers them to it. */
+    public List<NodeId> preferredTo(NodeId leader, Membership members) {
+        if (members.isPreferred(leader)) {
+            return List.of();
+        }
+        return members.voters().stream()
+                .filter(voter -> members.isPreferred(voter) && mayLead(voter, members))
+                .toList();
+    }
+
+    /** The order in which a leader that has to go asks the others. */
+    public Comparator<NodeId> order(Membership members) {
+        Map<NodeId, Rank> ranks = new TreeMap<>();
+        return Comparator.comparing(member -> ranks.computeIfAbsent(member, first -> rank(member, members)));
+    }
+
+    Rank rank(NodeId member, Membership members) {
+        Optional<Slowness> fault = fault(member);
+        // If it has led over its slow link, an operator or its backlog has moved the leadership away.
+        boolean hasLeftLink = fault.filter(slow -> slow.kind() == Slowness.Kind.LINK && slow.hasLed())
+                .isPresent();
+        boolean isPreferred = members.isPreferred(member);
+        if (wouldHandOver(member, members, isPreferred && !hasLeftLink ? Callers.WITH_LEADER : Callers.NEAR_LEADER)) {
+            return Rank.SLOW;
+        }
+        // The probation begins when the report of a slowness ends, which is some rounds after the slowness.
+        if (probations.has(member)
+                || fault.filter(slow -> !slow.evidence().isOngoing()).isPresent()) {
+            return Rank.ON_PROBATION;
+        }
+        if (isPreferred) {
+            return Rank.PREFERRED;
+        }
+        return wouldHandOver(member, members, Callers.ANYWHERE) ? Rank.FAR : Rank.FIT;
+    }
+
+    private boolean wouldHandOver(NodeId member, Membership members, Callers callers) {
+        SpeedTable worst = speeds().worst();
+        return policy.handsOverWhenSlow()
+                && !worst.rows().isEmpty()
+                && new HandoverRule(member, members.voters(), callers)
+                        .judge(worst, worst, 0)
+                        .isSlow();
+    }
+
+    private Optional<Slowness> fault(NodeId member) {
+        return Optional.ofNullable(slowMembers().get(member))
+                .filter(slow -> policy.handsOverWhenSlow()
+                        && slow.isFault()
+                        && slow.evidence().isLikely());
+    }
+
+    /** The hosts for which the balancing plans no leaders in any group: those that are slow or on probation. */
+    public SortedSet<NodeId> avoided() {
+        return avoided(1);
+    }
+
+    /** Those that are not worth waiting for: all but the hosts in a first probation. */
+    public SortedSet<NodeId> avoidedForLong() {
+        return avoided(2);
+    }
+
+    private SortedSet<NodeId> avoided(int leastProbation) {
+        return Stream.concat(
+                        probations.from(leastProbation),
+                        slowMembers().keySet().stream()
+                                .filter(host -> fault(host).isPresent()))
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** For one group. Its clock goes on while that group is idle. */
+    public HandoverPause newPause() {
+        return new HandoverPause(time);
+    }
+
+    public LeaderPolicy policy() {
+        return policy;
+    }
+
+    public Probations probations() {
+        return probations;
+    }
+
+    public SpeedHistory speeds() {
+        Round last = latest;
+        return isCurrent(last) ? last.speeds() : SpeedHistory.NONE;
+    }
+
+    /** As the leader has last reported them, with those that are only under suspicion. */
+    public SortedMap<NodeId, Slowness> slowMembers() {
+        Round last = latest;
+        return isCurrent(last) ? last.slow() : Collections.emptySortedMap();
+    }
+
+    private boolean isCurrent(Round round) {
+        return time.nanos() - round.at() < ROUND_LIFE.toNanos();
+    }
+
+    /** Takes the result of a round; for one thread. */
+    public void onRound(SpeedTable table, SortedMap<NodeId, Slowness> slow) {
+        latest = new Round(speeds().after(table), Collections.unmodifiableSortedMap(new TreeMap<>(slow)), time.nanos());
+    }
+}

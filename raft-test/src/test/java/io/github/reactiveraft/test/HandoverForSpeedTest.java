@@ -1,0 +1,120 @@
+package io.github.reactiveraft.test;
+
+import static io.github.reactiveraft.test.SlowLeaderTest.prefer;
+import static io.github.reactiveraft.test.SlowLeaderTest.term;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.reactiveraft.api.Members;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import reactor.core.publisher.Flux;
+
+/** A leader hands over for speed only if its callers gain by that, and ever more rarely (ADR 0068). */
+@Tag("slow")
+class HandoverForSpeedTest {
+
+    @Seeds(2)
+    void preferredLeaderStaysAndReturnsOverADiskThatTheWayHides(RaftClusters clusters) {
+        RaftCluster<Long, String, Long> cluster = loaded(clusters);
+        var preferred = cluster.leader();
+        prefer(cluster, preferred);
+        for (var from : cluster.nodes()) {
+            cluster.nodes().stream()
+                    .filter(to -> !to.equals(from))
+                    .forEach(to -> cluster.slowLink(from, to, Duration.ofMillis(70)));
+        }
+        long term = term(cluster);
+
+        cluster.slowDisk(preferred, 90);
+        cluster.advance(Duration.ofMinutes(1));
+        assertThat(term(cluster)).isEqualTo(term);
+
+        cluster.drive(preferred.raft().orElseThrow().admin().transferLeadership())
+                .block();
+        cluster.advance(Duration.ofSeconds(20));
+        assertThat(cluster.leader()).isSameAs(preferred);
+    }
+
+    @Seeds(1)
+    void pauseDoublesAcrossLeadersWhileAJobSlowsTheDiskOfEach(RaftClusters clusters) {
+        RaftCluster<Long, String, Long> cluster = loaded(clusters);
+        List<Long> minutes = new ArrayList<>();
+
+        for (int handover = 0; handover < 4; handover++) {
+            var leader = cluster.leader();
+            Duration since = cluster.elapsed();
+            cluster.slowDisk(leader, 300);
+            while (leader.isLeader() && cluster.elapsed().minus(since).toMinutes() < 10) {
+                cluster.advance(Duration.ofSeconds(1));
+            }
+            cluster.slowDisk(leader, 1);
+            minutes.add(cluster.elapsed().minus(since).plusSeconds(5).toMinutes());
+        }
+
+        assertThat(minutes).containsExactly(0L, 2L, 4L, 8L);
+    }
+
+    @Seeds(2)
+    void pauseHoldsUpNeitherATransferNorAShutdownNorAPreference(RaftClusters clusters) {
+        RaftCluster<Long, String, Long> cluster = loaded(clusters);
+        var slow = cluster.leader();
+        cluster.slowDisk(slow, 300);
+        cluster.advance(Duration.ofSeconds(12));
+        var second = cluster.leader();
+        var third = cluster.followers().stream()
+                .filter(node -> !node.equals(slow))
+                .findFirst()
+                .orElseThrow();
+
+        cluster.drive(second.raft().orElseThrow().admin().transferLeadership()).block();
+        assertThat(cluster.leader()).isSameAs(third);
+
+        cluster.stop(third).block();
+        assertThat(cluster.leader()).isSameAs(second);
+
+        cluster.restart(third);
+        prefer(cluster, third);
+        cluster.advance(Duration.ofSeconds(12));
+        assertThat(cluster.leader()).isSameAs(third);
+    }
+
+    @Seeds(2)
+    void slowLeaderThatIsCutOffFromOneFollowerGivesWayToTheOther(RaftClusters clusters) {
+        RaftCluster<Long, String, Long> cluster = loaded(clusters);
+        var slow = cluster.leader();
+        var followers = cluster.followers();
+
+        cluster.blockConnections(slow, followers.get(0));
+        cluster.blockConnections(followers.get(0), slow);
+        cluster.slowDisk(slow, 300);
+        cluster.advance(Duration.ofSeconds(15));
+
+        assertThat(cluster.leader()).isSameAs(followers.get(1));
+    }
+
+    @Seeds(2)
+    void shutdownHandsOverToAPreferredMember(RaftClusters clusters) {
+        RaftCluster<Long, String, Long> cluster = loaded(clusters);
+        var leader = cluster.leader();
+        var next = cluster.followers().get(1);
+        leader.members(Members.of("n1", "n2", "n3")
+                        .ledBy(leader.id().value(), next.id().value()))
+                .blockLast();
+
+        cluster.stop(leader).block();
+
+        assertThat(cluster.leader()).isSameAs(next);
+    }
+
+    private static RaftCluster<Long, String, Long> loaded(RaftClusters clusters) {
+        RaftCluster<Long, String, Long> cluster = clusters.simulated(Sum::new);
+        cluster.submit(1L).then(cluster.awaitConverged()).block();
+        var client = cluster.backgroundClient("load");
+        Flux.interval(Duration.ofMillis(400), cluster.scheduler())
+                .subscribe(tick -> client.submit(1L).onErrorComplete().subscribe());
+        cluster.advance(Duration.ofSeconds(3));
+        return cluster;
+    }
+}
