@@ -28,13 +28,13 @@ public record Evidence(int score, boolean isConfirmed, int quietCount, boolean i
     /** Evidence is dropped after so many rounds without a slow one, also if they had no figures. */
     private static final int MAX_QUIET_ROUNDS = 120;
 
-    /** @param write the member's figure in that round */
+    /** Adds a slow round, in which a write of the member took so many nanoseconds. */
     public Evidence afterSlowRound(long write) {
         int more = Math.min(MAX_SCORE, score + SLOW_SCORE);
         return new Evidence(more, isConfirmed || more >= CONFIRMING_SCORE, 0, write >= HANG_NANOS);
     }
 
-    /** @param wasMeasured false if the round had no figure that could have shown the slowness */
+    /** Adds a round that was not slow. It counts only if it had a figure that could have shown the slowness. */
     public Evidence afterOtherRound(boolean wasMeasured) {
         int less = wasMeasured && !(isOfHang && quietCount < HANG_ROUNDS) ? score - 1 : score;
         return less <= 0 || quietCount >= MAX_QUIET_ROUNDS

@@ -50,7 +50,7 @@ public final class RoleFlows {
      */
     public record Views(Supplier<RaftView> latest, Flux<RaftView> changes, Flux<RaftView> milestones) {}
 
-    /** @param isAdmitted whether the node's identity lets it start an election */
+    /** Builds the roles, where {@code isAdmitted} says whether the node's identity lets it start an election. */
     public RoleFlows(
             GroupContext group,
             PeerClients peers,
