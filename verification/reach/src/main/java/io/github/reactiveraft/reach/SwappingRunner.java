@@ -60,7 +60,18 @@ final class SwappingRunner implements TestRunner, AutoCloseable {
         pool.close();
     }
 
+    /** A JVM may crash over a class that it has replaced many times, so a new one gets a second try. */
     private WorkerPool.Worker prepare(ProjectModule module, @Nullable Mutant wanted)
+            throws IOException, InterruptedException {
+        try {
+            return install(module, wanted);
+        } catch (IOException | IllegalStateException first) {
+            discard(module);
+            return install(module, wanted);
+        }
+    }
+
+    private WorkerPool.Worker install(ProjectModule module, @Nullable Mutant wanted)
             throws IOException, InterruptedException {
         WorkerPool.Worker worker = pool.workerOf(module);
         Installed last = installed.remove(module);
