@@ -44,7 +44,7 @@ public final class BootstrapRules {
         if (!view.isEmpty()) {
             return null;
         }
-        List<NodeId> withData = nodes(view, Handshake::hasData);
+        List<NodeId> withData = nodes(view, told -> told.hasData() && !isBindingToOwnBootstrap(told, view));
         if (!withData.isEmpty()) {
             return new Obstacle(Kind.CLUSTER_EXISTS, withData);
         }
@@ -66,6 +66,14 @@ public final class BootstrapRules {
         silent.remove(view.self());
         silent.removeAll(nodes(view, told -> !differs(told, initial)));
         return silent.isEmpty() ? null : new Obstacle(Kind.NO_ANSWER, silent);
+    }
+
+    /**
+     * A leader that is writing the id of the bootstrap in this node's log has no other cluster, and has committed
+     * nothing. If it is lost just then, the others must elect its successor, as they would have a moment earlier.
+     */
+    private static boolean isBindingToOwnBootstrap(Handshake told, RaftView view) {
+        return !told.isBound() && told.cluster() != null && told.cluster().equals(view.binding().cluster());
     }
 
     /** Whether this node may vote for a candidate, as far as a bootstrap is concerned. */

@@ -65,6 +65,15 @@ class LeadershipTransferTest {
         assertThat(handOvers(core.step(answered(N3, 2)))).as("once").isEmpty();
     }
 
+    @Test
+    void successorIsAskedAfterFourAnswersWithTheWholeLogIfTheOwnDiskIsSlow() {
+        core.step(answered(N2, 1));
+        core.step(new HandoverAsked(N2));
+
+        assertThat(Stream.generate(() -> handOvers(core.step(answered(N2, 2))).size()).limit(6))
+                .containsExactly(0, 0, 0, 1, 0, 0);
+    }
+
     /** That all is committed is not enough: it may be so without the successor. */
     @Test
     void successorThatLacksAnEntryIsNotAsked() {

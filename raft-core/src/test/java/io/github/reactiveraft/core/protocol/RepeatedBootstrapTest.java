@@ -1,5 +1,7 @@
 package io.github.reactiveraft.core.protocol;
 
+import io.github.reactiveraft.api.ClusterIdentity;
+import java.util.TreeSet;
 import static io.github.reactiveraft.core.protocol.Fixture.N1;
 import static io.github.reactiveraft.core.protocol.Fixture.N2;
 import static io.github.reactiveraft.core.protocol.Fixture.N3;
@@ -165,5 +167,21 @@ class RepeatedBootstrapTest {
 
         assertThat(core.view().binding().cluster()).isEqualTo(OURS);
         assertThat(core.view().isEmpty()).isTrue();
+    }
+
+    @Test
+    void leaderThatIsLostWhileItWritesTheIdHoldsUpOnlyAnotherBootstrap() {
+        RaftCore same = restartedWithBootstrap();
+        RaftCore other = restartedWithBootstrap();
+
+        hear(same, N2, writingTheIdOf(OURS));
+        hear(other, N2, writingTheIdOf(OTHER));
+
+        assertThat(same.step(new ElectionTimeout(1))).containsExactly(new EnterRole(Role.PRE_CANDIDATE, 2));
+        assertThat(other.step(new ElectionTimeout(1))).isEmpty();
+    }
+
+    private static Handshake writingTheIdOf(ClusterIdentity cluster) {
+        return new Handshake(cluster, false, true, 1, 1, new TreeSet<>(), new Handshake.Listing(1, false, true, 1));
     }
 }
