@@ -73,7 +73,9 @@ public final class BootstrapRules {
      * nothing. If it is lost just then, the others must elect its successor, as they would have a moment earlier.
      */
     private static boolean isBindingToOwnBootstrap(Handshake told, RaftView view) {
-        return !told.isBound() && told.cluster() != null && told.cluster().equals(view.binding().cluster());
+        return !told.isBound()
+                && told.cluster() != null
+                && told.cluster().equals(view.binding().cluster());
     }
 
     /** Whether this node may vote for a candidate, as far as a bootstrap is concerned. */

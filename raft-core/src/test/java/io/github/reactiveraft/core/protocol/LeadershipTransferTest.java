@@ -70,7 +70,8 @@ class LeadershipTransferTest {
         core.step(answered(N2, 1));
         core.step(new HandoverAsked(N2));
 
-        assertThat(Stream.generate(() -> handOvers(core.step(answered(N2, 2))).size()).limit(6))
+        assertThat(Stream.generate(() -> handOvers(core.step(answered(N2, 2))).size())
+                        .limit(6))
                 .containsExactly(0, 0, 0, 1, 0, 0);
     }
 

@@ -1,7 +1,5 @@
 package io.github.reactiveraft.core.protocol;
 
-import io.github.reactiveraft.api.ClusterIdentity;
-import java.util.TreeSet;
 import static io.github.reactiveraft.core.protocol.Fixture.N1;
 import static io.github.reactiveraft.core.protocol.Fixture.N2;
 import static io.github.reactiveraft.core.protocol.Fixture.N3;
@@ -31,6 +29,7 @@ import static io.github.reactiveraft.core.protocol.IdentityFixture.run;
 import static io.github.reactiveraft.core.protocol.IdentityFixture.withData;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.reactiveraft.api.ClusterIdentity;
 import io.github.reactiveraft.api.Role;
 import io.github.reactiveraft.api.model.EntryBatch;
 import io.github.reactiveraft.api.model.EntryId;
@@ -50,6 +49,7 @@ import io.github.reactiveraft.core.protocol.Event.Persisted;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
