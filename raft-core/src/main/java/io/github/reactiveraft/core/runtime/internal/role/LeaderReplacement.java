@@ -72,7 +72,7 @@ record LeaderReplacement(LeaderContext leadership, LeaderSpeed speed, PeerClient
     /** All are asked at once, and the best that can lead is chosen. */
     private Mono<NodeId> successor() {
         return Flux.fromIterable(roles.followers().successors(this::isWanted))
-                .flatMapSequential(voter -> Mono.just(voter).filterWhen(this::canReplace))
+                .flatMapSequential(voter -> canReplace(voter).filter(can -> can).map(can -> voter))
                 .filter(this::isWanted)
                 .next();
     }
