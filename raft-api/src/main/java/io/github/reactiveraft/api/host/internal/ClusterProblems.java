@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -136,7 +137,35 @@ public final class ClusterProblems {
             }
         }
         all.addAll(weighed);
+        return withCausesOfElections(all);
+    }
+
+    /**
+     * A learner asks for no votes, so only the voters know whom the lack of a leader is due to. While the catalog has
+     * none, no creation or deletion of a group can end either.
+     */
+    private List<Problem> withCausesOfElections(List<Problem> all) {
+        Set<NodeId> blamed = all.stream()
+                .filter(this::isLackOfCatalogLeader)
+                .flatMap(problem -> problem.suspects().stream())
+                .collect(Collectors.toCollection(TreeSet::new));
+        all.replaceAll(problem -> {
+            boolean waits = problem.code() == ProblemCode.CREATING
+                    || problem.code() == ProblemCode.DELETING
+                    || (isLackOfCatalogLeader(problem) && problem.suspects().isEmpty());
+            return waits
+                    ? problem.suspecting(Stream.concat(problem.suspects().stream(), blamed.stream())
+                            .distinct()
+                            .toList())
+                    : problem;
+        });
         return all;
+    }
+
+    private boolean isLackOfCatalogLeader(Problem problem) {
+        return problem.code().isLackOfLeader()
+                && HostAdmin.CATALOG_GROUP.equals(problem.group())
+                && !led.contains(problem.group());
     }
 
     private boolean hasReport(@Nullable NodeId member) {

@@ -6,8 +6,10 @@ import io.github.reactiveraft.api.ApplyContext;
 import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftClient;
+import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.api.host.GroupSpec;
+import io.github.reactiveraft.api.host.RaftHost;
 import io.github.reactiveraft.api.session.Problem;
 import io.github.reactiveraft.api.session.ProblemCode;
 import io.github.reactiveraft.api.session.Problems.Tree;
@@ -15,6 +17,7 @@ import io.github.reactiveraft.core.storage.StorageSettings;
 import io.github.reactiveraft.test.HostCluster;
 import io.github.reactiveraft.test.chaos.serving.ProblemCheck;
 import io.github.reactiveraft.test.chaos.serving.ProblemCheck.OneFault;
+import io.github.reactiveraft.test.sim.Firewall;
 import io.github.reactiveraft.test.sim.SimCluster;
 import io.github.reactiveraft.test.sim.SimHosts;
 import java.nio.ByteBuffer;
@@ -163,6 +166,50 @@ class OneProblemTest {
                 .allSatisfy(found -> assertThat(found)
                         .extracting(tree -> tree.severity() + " " + tree.cause().code())
                         .containsExactly("ERROR ONE_WAY"));
+    }
+
+    @Test
+    void learnerOfTheCatalogBlamesTheVoterThatStoresNoVote() {
+        HostCluster hosts = withTwoVoters();
+
+        hosts.pause("h1");
+
+        assertOnlyProblemIsOfFirstHost(reportAfterAWhile(hosts), ProblemCode.NO_LEADER);
+    }
+
+    @Test
+    void creationThatWaitsForTheCatalogIsListedUnderTheCauseOfThat() {
+        HostCluster hosts = withTwoVoters();
+        hosts.backgroundClient()
+                .admin()
+                .createGroup(GroupSpec.of("a", "echo").withHosts("h2"))
+                .onErrorComplete(RaftException.class)
+                .subscribe();
+        RaftHost second = hosts.host("h2").orElseThrow();
+        hosts.simulator().simulation().runUntil(() -> second.replica("a").isPresent(), Duration.ofSeconds(10));
+
+        hosts.pause("h1");
+
+        assertOnlyProblemIsOfFirstHost(reportAfterAWhile(hosts), ProblemCode.CREATING);
+    }
+
+    private static void assertOnlyProblemIsOfFirstHost(List<Tree> found, ProblemCode consequence) {
+        assertThat(found).singleElement().satisfies(tree -> {
+            assertThat(tree.cause().member()).isEqualTo(NodeId.of("h1"));
+            assertThat(tree.consequences()).extracting(Problem::code).contains(consequence);
+        });
+    }
+
+    /** The third host is drained, so it is only a learner of the catalog. */
+    private static HostCluster withTwoVoters() {
+        HostCluster hosts = HostCluster.simulated(Map.of("echo", group -> new Echo()), spec -> spec.seed(1));
+        hosts.awaitBalance().block();
+        hosts.backgroundClient().admin().drainHost(NodeId.of("h3")).subscribe();
+        hosts.advance(Duration.ofSeconds(15));
+        assertThat(hosts.simulator().catalog().checks().membership().voters())
+                .containsExactly(NodeId.of("h1"), NodeId.of("h2"));
+        hosts.simulator().network().firewall().block(NodeId.of("reader"), NodeId.of("h1"), Firewall.Action.REJECT);
+        return hosts;
     }
 
     @Test
