@@ -54,6 +54,7 @@ public record ChaosPlan(
     private static final int KIB = 1_024;
     private static final int LONG_RUN_EVERY = 10;
     private static final int CHANGING_MEMBERS_EVERY = 3;
+    private static final int MAJORITY_DAMAGE_EVERY = 11;
     private static final int DISTANCE_KINDS = 5;
     private static final int MOST_INITIAL_MEMBERS = 7;
 
@@ -216,6 +217,11 @@ public record ChaosPlan(
     /** Whether members run two releases of the state machine: in a third of the seeds with crashes. */
     boolean mixesReleases() {
         return Math.floorMod(seed, CHANGING_MEMBERS_EVERY) == 2 && has(Fault.CRASH) && newcomerCount() == 0;
+    }
+
+    /** Whether damage may hit any member, and so a majority: in one of eleven seeds. */
+    boolean damagesMajority() {
+        return Math.floorMod(seed, MAJORITY_DAMAGE_EVERY) == 7;
     }
 
     /** That of the seed, unless it mixes releases. */

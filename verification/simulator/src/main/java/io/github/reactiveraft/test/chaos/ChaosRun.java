@@ -81,6 +81,9 @@ public final class ChaosRun {
     /** Runs a plan on this thread, after the caller has prepared its cluster. */
     static ChaosReport prepared(ChaosPlan plan, String reproduction, Consumer<SimMachines> preparation) {
         ChaosRun run = new ChaosRun(plan, reproduction, Nemesis::new);
+        if (plan.damagesMajority() && !run.machines.isChanging()) {
+            run.machines.allowDamageOnAll();
+        }
         preparation.accept(run.cluster);
         return run.run();
     }
@@ -194,7 +197,7 @@ public final class ChaosRun {
         RemoteWatcher watcher = new RemoteWatcher(
                 cluster.simulation(), client, cluster.checks().committed().lastIndex());
         phase.run();
-        if (!machines.lateMembers().leaveNoMajority()) {
+        if (machines.lackOfMajority().isEmpty()) {
             machines.findings().check(() -> watcher.requireCaughtUp(cluster.checks()));
         }
     }

@@ -51,12 +51,12 @@ final class Convergence {
         try {
             converge();
         } catch (Finding finding) {
-            if (finding.kind() != Finding.Kind.PROGRESS
-                    || !machines.lateMembers().leaveNoMajority()) {
+            Optional<KnownLimit> limit = machines.lackOfMajority();
+            if (finding.kind() != Finding.Kind.PROGRESS || limit.isEmpty()) {
                 throw finding;
             }
             machines.findings().check(machines.lateMembers()::requireTrueDiagnoses);
-            throw finding.expectedAs(KnownLimit.LATE_MEMBER_CANNOT_VOTE);
+            throw finding.expectedAs(limit.get());
         } finally {
             machines.disks().requireSound();
         }

@@ -6,7 +6,7 @@ import java.util.random.RandomGenerator;
 /**
  * Strikes at disks. What it rots is chosen so that it is known beforehand what has to follow: one copy of term and vote
  * has to be survived; an entry, the end of the log, the header of a segment or anything in a snapshot, rotten or only
- * read wrong, has to be noticed, and only the data of members that the cluster can do without is rotten like that.
+ * read wrong, has to be noticed. {@link Machines#mayBeDamaged} says whose data is rotten like that.
  */
 final class DiskNemesis {
 
@@ -34,7 +34,7 @@ final class DiskNemesis {
             case DISK_FULL -> fill(node);
             case ROT_STATE -> machines.disks().spoil(node, fault, damage);
             case ROT_ENTRY -> rotEntry(node, damage);
-            case ROT_HEADER, ROT_SNAPSHOT, STALE_READ, MISDIRECTED_READ -> ifVictim(node, fault, damage);
+            case ROT_HEADER, ROT_SNAPSHOT, STALE_READ, MISDIRECTED_READ -> spoil(node, fault, damage);
             case LOST_DISK -> loseDisk(node);
             case OLD_COPY -> setBack(node);
             default -> throw new IllegalStateException(fault + " does not happen to a disk");
@@ -77,14 +77,14 @@ final class DiskNemesis {
 
     private void rotEntry(int node, MachineDisks.SpoiledDisk rot) {
         if (machines.disks().hasEarlierLogFile(node) && random.nextInt(3) > 0) {
-            ifVictim(node, Fault.ROT_ENTRY, rot);
-        } else if (machines.isVictim(node)) {
+            spoil(node, Fault.ROT_ENTRY, rot);
+        } else if (machines.mayBeDamaged(node)) {
             machines.disks().damageTail(node);
         }
     }
 
-    private void ifVictim(int node, Fault fault, MachineDisks.SpoiledDisk rot) {
-        if (machines.isVictim(node)) {
+    private void spoil(int node, Fault fault, MachineDisks.SpoiledDisk rot) {
+        if (machines.mayBeDamaged(node)) {
             machines.disks().spoil(node, fault, rot);
         }
     }

@@ -63,6 +63,7 @@ final class HostChaosRun {
     private final SimHosts cluster;
     private final Simulation simulation;
     private final HostOperator operator;
+    private final HostOutages outages;
 
     /** Two seeds in ten have 50 groups, and the others 3 to 15. */
     HostChaosRun(long seed, String reproduction) {
@@ -72,6 +73,7 @@ final class HostChaosRun {
         cluster = machines.cluster;
         simulation = cluster.simulation();
         findings = new Findings(simulation);
+        outages = new HostOutages(machines);
         operator = new HostOperator(machines, seed % 5 == 0 ? 50 : machines.random.nextInt(3, 16));
     }
 
@@ -150,12 +152,7 @@ final class HostChaosRun {
             cluster.hosts().forEach(HostChaosRun::removeOrphanedJournal);
             return unsettled();
         });
-        Set<GroupId> unused = new LinkedHashSet<>();
-        for (GroupWorkload group : operator.live()) {
-            unused.add(group.id);
-            group.use().subscribe(none -> {}, simulation::fail, () -> unused.remove(group.id));
-        }
-        await("Groups do not answer", RECOVERY, unused::stream);
+        use(operator.live());
         Map<GroupId, Long> steps = new LinkedHashMap<>();
         await("Groups do not become idle", RECOVERY, () -> {
             List<GroupId> awake = cluster.groups().stream()
@@ -167,13 +164,30 @@ final class HostChaosRun {
         });
     }
 
+    private void use(List<GroupWorkload> groups) {
+        Set<GroupId> unused = new LinkedHashSet<>();
+        for (GroupWorkload group : groups) {
+            unused.add(group.id);
+            group.use().subscribe(none -> {}, simulation::fail, () -> unused.remove(group.id));
+        }
+        await("Groups do not answer", RECOVERY, unused::stream);
+    }
+
     private Finding notConverged(String what) {
         boolean hasUnreadableFile = cluster.hosts().stream()
                 .flatMap(host -> machines.logs(host).values().stream())
                 .anyMatch(log -> DiskDamage.hasUnreadableSegment(log.disk()));
-        return hasUnreadableFile
-                ? Finding.progress(what).expectedAs(KnownLimit.WHOLE_FILE_UNREADABLE)
-                : Finding.progress(what);
+        if (hasUnreadableFile) {
+            return Finding.progress(what).expectedAs(KnownLimit.WHOLE_FILE_UNREADABLE);
+        }
+        Finding finding = outages.explain(Finding.progress(what), findings);
+        if (finding.limit().isPresent() && !outages.stops(cluster.catalog())) {
+            // A group that cannot recover must not keep the others from serving.
+            findings.check(() -> use(operator.live().stream()
+                    .filter(group -> !outages.stops(cluster.group(group.id)))
+                    .toList()));
+        }
+        return finding;
     }
 
     /** The faults hit idle groups, so only the hosts can notice them. A group without a majority must harm no other. */

@@ -49,10 +49,13 @@ final class HostMachines implements SimHosts.Listener {
     final int initialCount;
     final boolean hasZones;
 
+    /** Whether damage may hit any host, and so a majority of a group. */
+    final boolean damagesMajority;
+
     /** The processes that use the groups. In each, all groups share the connections. */
     final List<HostClient> clients;
 
-    /** The only host that ever loses data; in half of the runs there is none. */
+    /** The only host that ever loses directories, and mostly the only damaged one; half of the runs have none. */
     final Optional<SimHost> victim;
 
     /** The hosts that an operator is repairing, and that nothing else starts or damages meanwhile. */
@@ -95,6 +98,7 @@ final class HostMachines implements SimHosts.Listener {
                                 .digests(7)));
         world = cluster.simulation().scheduler();
         victim = Optional.of(any(cluster.hosts().subList(0, initialCount))).filter(host -> plan.seed() % 2 == 0);
+        damagesMajority = plan.damagesMajority() && victim.isPresent();
         if (plan.has(Fault.CORRUPT_FRAME)) {
             cluster.network().codec(new RSocketCodec());
         }
@@ -188,17 +192,43 @@ final class HostMachines implements SimHosts.Listener {
         return logs;
     }
 
-    /** Whether a group has a majority without the data of this host, and can tell that data from an empty directory. */
-    boolean canSpare(SimGroup group, SimHost host) {
+    /** The host whose data the next damage hits. */
+    Optional<SimHost> nextDamaged() {
+        return damagesMajority ? Optional.of(any(cluster.hosts())) : victim;
+    }
+
+    /** Whether this host's replica may be damaged. A group's only voter never is, because it would not start again. */
+    boolean canDamage(SimGroup group, SimHost host) {
+        return holdsForVoters(group, host, voters -> voters.size() > (damagesMajority ? 1 : 2));
+    }
+
+    /**
+     * Whether the other voters are a majority, and the group can tell the data of this host from an empty directory.
+     * Empty initial members that are a majority rightly bootstrap again, unless the catalog has the group's id. The
+     * catalog's own bootstrap is strict.
+     */
+    boolean canLose(SimGroup group, SimHost host) {
         Membership now = group.checks().membership();
-        // An initial member that has missed the bootstrap cannot vote before a leader has admitted it.
-        Predicate<NodeId> holdsData = voter ->
-                !voter.equals(host.id()) && group.checks().disk(voter).log().lastIndex() > 0;
+        boolean isProtected = group.equals(cluster.catalog())
+                || created.stream().map(cluster::group).anyMatch(group::equals);
+        Predicate<NodeId> isEmpty = voter ->
+                voter.equals(host.id()) || group.checks().disk(voter).log().lastIndex() == 0;
+        return holdsForVoters(
+                        group,
+                        host,
+                        voters -> voters.size() > 2
+                                && (isProtected
+                                        || 2 * voters.stream().filter(isEmpty).count() <= voters.size()))
+                && (!now.hasMember(host.id()) || now.dataOf(host.id()) != 0 || isMetByAll(group, host, known -> true));
+    }
+
+    /** Tests each present or planned set of voters that has this host. False before the first commit. */
+    private static boolean holdsForVoters(SimGroup group, SimHost host, Predicate<Set<NodeId>> condition) {
+        Membership now = group.checks().membership();
         return !now.equals(Membership.NONE)
                 && Stream.of(now.voters(), now.outgoing(), now.end().voters())
-                        .allMatch(voters -> !voters.contains(host.id())
-                                || 2 * voters.stream().filter(holdsData).count() > voters.size())
-                && (!now.hasMember(host.id()) || now.dataOf(host.id()) != 0 || isMetByAll(group, host, known -> true));
+                        .filter(voters -> voters.contains(host.id()))
+                        .allMatch(condition);
     }
 
     /** Whether all other members have such an incarnation of this host's replica on their disks. */

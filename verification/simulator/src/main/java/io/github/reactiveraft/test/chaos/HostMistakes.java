@@ -67,16 +67,16 @@ final class HostMistakes {
         SimHostDirectory directory = host.directory();
         GroupId group = machines.any(directory.groups());
         return switch (kind) {
-            case WIPE_HOST -> canSpareAll(host) && whileDown(host, directory::wipe);
+            case WIPE_HOST -> canLoseAll(host) && whileDown(host, directory::wipe);
             case WIPE_GROUP ->
-                machines.canSpare(cluster.group(group), host) && whileDown(host, () -> directory.wipe(group));
+                machines.canLose(cluster.group(group), host) && whileDown(host, () -> directory.wipe(group));
             case LOSE_CATALOG_COPY -> whileDown(host, directory.catalogCopy()::replace);
             case MISSING_JOURNAL -> moveJournalAway(host);
             case DAMAGE_JOURNAL -> damageJournal(host);
             case MOVE_GROUP -> moveAway(host, directory.group(group));
             case SWAP_HOSTS -> swapHosts(host, machines.any(cluster.hosts()));
             case SWAP_GROUPS -> swapGroups(host, group, machines.any(directory.groups()));
-            case OLD_COPY -> canSpareAll(host) && setBack(host);
+            case OLD_COPY -> canLoseAll(host) && setBack(host);
             case MISSING_KIND ->
                 forAWhile(
                         List.of(host),
@@ -132,7 +132,7 @@ final class HostMistakes {
     }
 
     private boolean damageJournal(SimHost host) {
-        if (machines.logs(host).values().stream().noneMatch(HostMistakes::needsJournal) || !canSpareAll(host)) {
+        if (machines.logs(host).values().stream().noneMatch(HostMistakes::needsJournal) || !canDamageAll(host)) {
             return false;
         }
         // After a power cut, damage to the last write could not be told from a torn write.
@@ -151,8 +151,12 @@ final class HostMistakes {
         return disk.disk().names("").contains(JournalMark.NAME);
     }
 
-    private boolean canSpareAll(SimHost host) {
-        return machines.logs(host).keySet().stream().allMatch(group -> machines.canSpare(group, host));
+    private boolean canDamageAll(SimHost host) {
+        return machines.logs(host).keySet().stream().allMatch(group -> machines.canDamage(group, host));
+    }
+
+    private boolean canLoseAll(SimHost host) {
+        return machines.logs(host).keySet().stream().allMatch(group -> machines.canLose(group, host));
     }
 
     private boolean whileDown(SimHost host, Runnable mistake) {

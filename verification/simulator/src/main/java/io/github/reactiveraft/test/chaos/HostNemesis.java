@@ -52,7 +52,7 @@ final class HostNemesis {
         }
         if (plan.has(Fault.ROT_ENTRY)) {
             // As one of many faults, it would seldom meet a journal that is in use.
-            machines.repeat(TAIL_DAMAGE_MILLIS, () -> machines.victim.ifPresent(tails::strike));
+            machines.repeat(TAIL_DAMAGE_MILLIS, () -> machines.nextDamaged().ifPresent(tails::strike));
         }
     }
 
@@ -87,7 +87,7 @@ final class HostNemesis {
             case DISK_FULL -> fill(host);
             case READ_ERROR, SYNC_ERROR -> failOnce(fault, host);
             case ROT_ENTRY, ROT_STATE, ROT_HEADER, ROT_SNAPSHOT, STALE_READ, MISDIRECTED_READ ->
-                machines.victim.ifPresent(victim -> damage(fault, victim));
+                machines.nextDamaged().ifPresent(victim -> damage(fault, victim));
             default ->
                 links.strike(
                         fault,
@@ -151,7 +151,7 @@ final class HostNemesis {
         machines.logs(host).forEach((group, disk) -> {
             if (random.nextBoolean()
                     && group.checks().disk(host.id()).incarnation().isPresent()
-                    && machines.canSpare(group, host)
+                    && machines.canDamage(group, host)
                     && new DiskDamage(random).inflict(fault, disk.disk(), () -> {})) {
                 cluster.faults().onFault(fault, host.id());
                 if (InjectedDiskFaults.DAMAGE.contains(fault)) {

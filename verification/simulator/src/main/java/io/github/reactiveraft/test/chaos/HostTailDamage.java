@@ -72,7 +72,7 @@ final class HostTailDamage {
             BooleanSupplier isPromised = () -> wasOpen
                     && TailDamage.isUndisturbed(disk.disk())
                     && disk.equals(machines.logs(host).get(group))
-                    && machines.canSpare(group, host)
+                    && machines.canDamage(group, host)
                     && (TailDamage.journals(host.directory().journal().disk()).isEmpty()
                             || (!needsJournal(disk) && end.equals(TailDamage.endOfLog(disk.disk()))));
             TailDamage.ofLog(disk.disk(), random)
@@ -89,7 +89,7 @@ final class HostTailDamage {
     private List<Planned> planJournal(SimHost host) {
         SimDisk journal = host.directory().journal();
         BooleanSupplier isPromised = () -> TailDamage.isUndisturbed(journal.disk())
-                && machines.logs(host).keySet().stream().allMatch(group -> machines.canSpare(group, host));
+                && machines.logs(host).keySet().stream().allMatch(group -> machines.canDamage(group, host));
         return TailDamage.ofJournal(journal.disk(), random).stream()
                 .map(tail -> new Planned(isPromised, () -> {
                     if (inflict(tail, host, journal)) {

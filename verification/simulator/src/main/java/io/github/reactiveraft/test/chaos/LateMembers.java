@@ -39,6 +39,13 @@ final class LateMembers {
                 && IntStream.range(0, cluster.size()).filter(this::isVoter).anyMatch(this::isSpoiled);
     }
 
+    /** The condition of the known limit {@code MAJORITY_DAMAGED}. */
+    boolean isMajoritySpoiled() {
+        Membership members = cluster.checks().membership();
+        return !members.equals(Membership.NONE)
+                && !new Quorum(members).isReached(voter -> !isSpoiled(cluster.number(voter)));
+    }
+
     /** Throws a finding unless every voter that runs is unready, and names a true cause of the lack of a majority. */
     void requireTrueDiagnoses() {
         for (int node = 0; node < cluster.size(); node++) {
@@ -47,7 +54,7 @@ final class LateMembers {
                 Diagnosis found = running.diagnosis();
                 Finding.requireWording(
                         !running.health().isReady() && isTrue(found),
-                        () -> running.id() + " does not say that late and damaged members leave no majority: "
+                        () -> running.id() + " does not say that late or damaged members leave no majority: "
                                 + running.health().readiness() + ", " + found);
             }
         }
@@ -57,6 +64,8 @@ final class LateMembers {
         IntPredicate hasCause = switch (found.cause()) {
             case NOT_ADDED -> this::isLate;
             case LOG_DAMAGED -> this::isSpoiled;
+            // A damaged member claims the entries that it may have lost, and starts no election.
+            case VOTE_DENIED -> node -> isSpoiled(node) && isMajoritySpoiled();
             case DATA_LOST, DATA_OUTDATED, UNREACHABLE -> this::isLost;
             default -> node -> false;
         };

@@ -83,7 +83,7 @@ final class MachineDisks {
 
     private void damageTail(int node, TailDamage tail) {
         if (!isHealed
-                && machines.isVictim(node)
+                && machines.mayBeDamaged(node)
                 && TailDamage.isUndisturbed(cluster.disk(node).disk())) {
             cluster.simulation().note(cluster.id(node) + " gets " + tail);
             spoil(node, Fault.ROT_ENTRY, disk -> tail.inflict(disk, random));

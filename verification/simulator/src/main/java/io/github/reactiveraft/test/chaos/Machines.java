@@ -24,7 +24,7 @@ import reactor.core.scheduler.Scheduler;
 /**
  * The machines of a cluster: takes them down in ways that leave something to recover from, starts them again, and
  * decides beforehand whose data may be spoiled beyond repair (the fault atlas): never that of so many that the rest has
- * no majority.
+ * no majority. Damage, which the others can repair, may be allowed on all.
  */
 final class Machines {
 
@@ -48,6 +48,8 @@ final class Machines {
     private final SortedSet<Integer> moved = new TreeSet<>();
     /** Those that had evidence of their own slowness when the faults ended. */
     private final Set<Integer> slowUntilHealed = new TreeSet<>();
+
+    private boolean isDamageOnAll;
 
     Machines(ChaosPlan plan, SimCluster<?, ?, ?> cluster) {
         this.cluster = cluster;
@@ -142,6 +144,23 @@ final class Machines {
     /** Whether a member's data may be spoiled beyond repair, and is not yet. */
     boolean isVictim(int node) {
         return victims.contains(node) && !lost.contains(node);
+    }
+
+    /** Lets damage hit the logs and snapshots of all members. Only the victims still lose whole disks. */
+    void allowDamageOnAll() {
+        isDamageOnAll = true;
+    }
+
+    boolean mayBeDamaged(int node) {
+        return isDamageOnAll ? !isLost(node) : isVictim(node);
+    }
+
+    /** The known limit that explains why too few voters can take part in an election now, if there is one. */
+    Optional<KnownLimit> lackOfMajority() {
+        if (isDamageOnAll && lateMembers.isMajoritySpoiled()) {
+            return Optional.of(KnownLimit.MAJORITY_DAMAGED);
+        }
+        return Optional.of(KnownLimit.LATE_MEMBER_CANNOT_VOTE).filter(limit -> lateMembers.leaveNoMajority());
     }
 
     /** Takes a member down and starts it again some time later; answers whether it was up. */
@@ -248,9 +267,9 @@ final class Machines {
         }
     }
 
-    /** The victims, or none while the others need a member that has missed the bootstrap and is not admitted yet. */
+    /** The victims, or none if the others may be damaged too, or need a member that has not been admitted yet. */
     private Set<Integer> dispensable() {
-        return lateMembers.needAnyOf(this::mayBeSpoiled) ? Set.of() : victims;
+        return isDamageOnAll || lateMembers.needAnyOf(this::mayBeSpoiled) ? Set.of() : victims;
     }
 
     /** Those that a majority has to manage with. */

@@ -104,7 +104,7 @@ final class ServingPhases<C, Q, R> {
                 cluster.simulation(),
                 machines.findings(),
                 List.of(new ServingCheck<>(cluster.simulation(), cluster.network(), group, isSound)
-                        .onlyWhile(() -> !machines.lateMembers().leaveNoMajority())));
+                        .onlyWhile(() -> machines.lackOfMajority().isEmpty())));
     }
 
     private List<RaftNode<C, Q, R>> members() {

@@ -7,6 +7,8 @@ import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftLimits;
 import io.github.reactiveraft.api.SessionPolicy;
+import io.github.reactiveraft.api.host.GroupId;
+import io.github.reactiveraft.api.host.GroupSpec;
 import io.github.reactiveraft.core.storage.StorageSettings;
 import io.github.reactiveraft.test.chaos.serving.ProblemCheck;
 import io.github.reactiveraft.test.chaos.serving.ServingCheck;
@@ -16,17 +18,25 @@ import io.github.reactiveraft.test.chaos.verdict.Finding;
 import io.github.reactiveraft.test.chaos.verdict.Findings;
 import io.github.reactiveraft.test.chaos.verdict.KnownLimit;
 import io.github.reactiveraft.test.chaos.verdict.Verdicts;
+import io.github.reactiveraft.test.disk.CrashDisk;
 import io.github.reactiveraft.test.disk.Quiet;
 import io.github.reactiveraft.test.sim.Fault;
 import io.github.reactiveraft.test.sim.SimCluster;
+import io.github.reactiveraft.test.sim.SimGroup;
+import io.github.reactiveraft.test.sim.SimHost;
+import io.github.reactiveraft.test.sim.Simulation;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -108,6 +118,127 @@ class KnownLimitsTest {
         cluster.disconnect(2);
 
         assertThat(converge().violations()).containsOnlyKeys(Finding.Kind.WORDING);
+    }
+
+    @Test
+    void membersThatAreAllDamagedElectNoLeader() {
+        bench.machines.allowDamageOnAll();
+        bench.start();
+        Disposable load = load();
+        bench.advance(3_000);
+        load.dispose();
+        bench.advance(3_000);
+
+        for (int node = 0; node < cluster.size(); node++) {
+            TailDamage tail =
+                    TailDamage.ofLog(cluster.disk(node).disk(), random).orElseThrow();
+            bench.machines.disks().spoil(node, Fault.ROT_ENTRY, disk -> tail.inflict(disk, random));
+        }
+
+        assertMet(converge(), KnownLimit.MAJORITY_DAMAGED);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void lateReplicaCannotStandInForADamagedOrWipedOne(boolean isWiped) {
+        HostMachines hosts = hostsWithoutTheThird(true);
+        SimHost second = hosts.cluster.host("h2");
+        GroupId id = hosts.latest("a");
+        assertThat(hosts.canLose(hosts.cluster.group(id), second)).isTrue();
+
+        if (isWiped) {
+            second.kill(false);
+            second.directory().wipe(id);
+        } else {
+            damage(hosts, second, hosts.cluster.group(id));
+        }
+
+        assertMet(restartAndExplain(hosts), KnownLimit.LATE_MEMBER_CANNOT_VOTE);
+    }
+
+    /** The catalog's bootstrap waits for an answer of each host, and so can name all their directories. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void catalogHasNoLateMember(boolean isWiped) {
+        HostMachines hosts = hostsWithoutTheThird(false);
+        assertThat(hosts.cluster.catalog().checks().membership().dataOf(NodeId.of("h3")))
+                .isNotZero();
+        SimHost second = hosts.cluster.host("h2");
+        assertThat(hosts.canLose(hosts.cluster.catalog(), second)).isTrue();
+
+        if (isWiped) {
+            second.kill(false);
+            second.directory().wipe();
+        } else {
+            damage(hosts, second, hosts.cluster.catalog());
+        }
+
+        assertThat(restartAndExplain(hosts).expected()).isEmpty();
+        assertThat(hosts.cluster.hosts().subList(0, 3))
+                .allMatch(host -> host.running().orElseThrow().health().isReady());
+    }
+
+    @Test
+    void groupWhoseReplicasAreAllDamagedElectsNoLeader() {
+        HostMachines hosts = hostsWithoutTheThird(true);
+        hosts.cluster.host("h3").start();
+        hosts.cluster.simulation().advance(LIMIT);
+
+        hosts.cluster
+                .hosts()
+                .subList(0, 3)
+                .forEach(host -> damage(hosts, host, hosts.cluster.group(hosts.latest("a"))));
+
+        assertMet(restartAndExplain(hosts), KnownLimit.MAJORITY_DAMAGED);
+    }
+
+    @Test
+    void lateHostAloneExplainsNothing() {
+        HostMachines hosts = hostsWithoutTheThird(true);
+
+        assertThat(restartAndExplain(hosts).violations()).containsOnlyKeys(Finding.Kind.PROGRESS);
+    }
+
+    /** The third of three initial hosts misses the catalog's bootstrap, or, if it has registered, that of a group. */
+    private static HostMachines hostsWithoutTheThird(boolean isRegistered) {
+        HostMachines hosts = LongStream.range(1, 100)
+                .mapToObj(seed -> new HostMachines(ChaosBench.plan(seed), ""))
+                .filter(each -> each.initialCount == 3)
+                .findFirst()
+                .orElseThrow();
+        Simulation simulation = hosts.cluster.simulation();
+        hosts.cluster.hosts().subList(0, 3).forEach(SimHost::start);
+        // The catalog's bootstrap needs an answer of each host, and those come before the first election timeout.
+        simulation.advance(isRegistered ? LIMIT : Duration.ofMillis(100));
+        hosts.cluster.host("h3").kill(false);
+        if (isRegistered) {
+            GroupSpec spec = GroupSpec.of("a", HostMachines.PLAIN).withHosts("h1", "h2", "h3");
+            hosts.client("operator").admin().createGroup(spec).subscribe(none -> {}, simulation::fail);
+            simulation.advance(LIMIT);
+            hosts.created.add(hosts.latest("a"));
+        } else {
+            simulation.advance(LIMIT);
+        }
+        return hosts;
+    }
+
+    private void damage(HostMachines hosts, SimHost host, SimGroup group) {
+        assertThat(hosts.canDamage(group, host)).isTrue();
+        host.kill(false);
+        CrashDisk disk = Objects.requireNonNull(hosts.logs(host).get(group)).disk();
+        TailDamage.ofLog(disk, random).orElseThrow().inflict(disk, random);
+        group.checks().onDamaged(host.id());
+    }
+
+    /** The restart of all ends the term of a leader, which could still have admitted the late member. */
+    private static Verdicts restartAndExplain(HostMachines hosts) {
+        Findings findings = new Findings(hosts.cluster.simulation());
+        return findings.judge("", () -> {
+            hosts.cluster.hosts().subList(0, 3).forEach(host -> host.kill(false));
+            hosts.cluster.hosts().subList(0, 3).forEach(SimHost::start);
+            hosts.cluster.simulation().advance(LIMIT.multipliedBy(2));
+            throw new HostOutages(hosts).explain(Finding.progress("The hosts do not converge"), findings);
+        });
     }
 
     @Test

@@ -3,8 +3,8 @@ package io.github.reactiveraft.test.chaos.verdict;
 /**
  * The named expectations: what the library is known not to do. A run that meets one is counted under its name, and does
  * not fail. Each has a narrow condition on the facts of the run, which the check that meets it tests.
- * {@code KnownLimitsTest} shows all but {@link #DAMAGED_BEFORE_ADMISSION}, and so fails when one has been lifted and
- * must be removed here.
+ * {@code KnownLimitsTest} shows all but {@link #DAMAGED_BEFORE_ADMISSION} and {@link #WHOLE_FILE_UNREADABLE}, and so
+ * fails when one has been lifted and must be removed here.
  */
 public enum KnownLimit {
 
@@ -17,11 +17,19 @@ public enum KnownLimit {
 
     /**
      * The condition: an initial member has not been admitted, a voter's data is damaged or lost, and the other voters
-     * are no majority. Each member must be unready, and must name one of those causes.
+     * are no majority. Each member must be unready, and must name one of those causes. On hosts, their report must.
      */
     LATE_MEMBER_CANNOT_VOTE("An initial member that has missed the bootstrap votes only after a leader has admitted"
             + " it. If another member's data is damaged before that, there may be no majority until an operator"
             + " recovers the cluster."),
+
+    /**
+     * The condition: the voters whose data is neither damaged nor lost now are no majority. Each member must be
+     * unready, and must name one of the others. On hosts, their report must.
+     */
+    MAJORITY_DAMAGED("A member whose log is damaged starts no election, and votes only for a log that has all which it"
+            + " may have lost. If too few others are sound, there may be no leader until an operator recovers the"
+            + " cluster."),
 
     /**
      * The condition: a member that was never admitted has a damaged log, and the leader's diagnosis names it as a node
