@@ -21,7 +21,6 @@ import io.github.reactiveraft.core.runtime.internal.peer.MessageType;
 import io.github.reactiveraft.core.runtime.internal.peer.PeerClient;
 import io.github.reactiveraft.core.runtime.internal.peer.PeerClients;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
@@ -131,7 +130,8 @@ final class SpeedRounds {
 
     private SpeedTable table(Figures own, Set<NodeId> excused) {
         answers.keySet().retainAll(own.links().keySet());
-        SortedMap<NodeId, Figures> rows = new TreeMap<>(Map.of(group.self(), own));
+        SortedMap<NodeId, Figures> rows = new TreeMap<>();
+        rows.put(group.self(), own);
         for (PeerClient peer : peers.members()) {
             Figures told = answers.getOrDefault(peer.id(), Figures.NONE);
             rows.put(peer.id(), excused.contains(peer.id()) ? told.withoutWrites() : told);
