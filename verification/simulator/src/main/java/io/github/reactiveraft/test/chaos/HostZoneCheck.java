@@ -14,10 +14,15 @@ import java.util.Optional;
 /** What the zones demand of a cluster at rest. */
 record HostZoneCheck(Placement placement) {
     private static final String WARNING = " would not survive the loss of the zone ";
+    private static final String MISSING = " prefers the zone ";
 
-    /** Random zones often leave a group no safe place, so such warnings are expected. */
+    /**
+     * Random zones often leave a group no safe place, and the operator may remove the last host of a preferred zone.
+     * {@link #violation()} demands those warnings exactly where they are true.
+     */
     boolean hasOtherProblems() {
-        return placement.problems().stream().anyMatch(problem -> !problem.contains(WARNING));
+        return placement.problems().stream()
+                .anyMatch(problem -> !problem.contains(WARNING) && !problem.contains(MISSING));
     }
 
     Optional<String> violation() {
@@ -40,9 +45,11 @@ record HostZoneCheck(Placement placement) {
                         .distinct()
                         .count()
                 > 1;
-        boolean isListed = placement.problems().stream()
-                .anyMatch(problem -> problem.startsWith("Group " + group.id().name() + WARNING));
-        if (isListed != (isAtRisk && hasZones)) {
+        boolean lacksPreferredZone = spec.preferredZone()
+                .filter(zone -> placement.hosts().values().stream()
+                        .noneMatch(host -> host.zone().equals(zone)))
+                .isPresent();
+        if (isListed(group, WARNING) != (isAtRisk && hasZones) || isListed(group, MISSING) != lacksPreferredZone) {
             return Optional.of(" in the zones " + used + " has the problems " + placement.problems());
         }
         int safeVoteCount = possible.stream()
@@ -55,6 +62,11 @@ record HostZoneCheck(Placement placement) {
         return spec.preferredZone()
                 .filter(zone -> possible.contains(zone) && !used.contains(zone))
                 .map(zone -> " has no voter in its preferred zone");
+    }
+
+    private boolean isListed(GroupStatus group, String warning) {
+        return placement.problems().stream()
+                .anyMatch(problem -> problem.startsWith("Group " + group.id().name() + warning));
     }
 
     private String zoneOf(NodeId host) {

@@ -213,7 +213,9 @@ public record ProblemCheck(
 
     /** It follows from where the hosts are, and not from a fault. */
     private static boolean isZoneWarning(Tree tree) {
-        return tree.cause().code() == ProblemCode.ZONE_MAJORITY && tree.severity() == Problem.Severity.WARNING;
+        ProblemCode code = tree.cause().code();
+        return (code == ProblemCode.ZONE_MAJORITY || code == ProblemCode.ZONE_MISSING)
+                && tree.severity() == Problem.Severity.WARNING;
     }
 
     private Optional<List<Tree>> ask() {
