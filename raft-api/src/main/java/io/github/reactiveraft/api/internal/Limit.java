@@ -65,7 +65,12 @@ public enum Limit {
     /** The rows that the follower of a table reads at a time. */
     TABLE_PAGE_ROWS(1_000),
     /** With so many bytes of events in memory, a worker asks for no more. */
-    WORKER_EVENT_BYTES(16 << 20);
+    WORKER_EVENT_BYTES(16 << 20),
+    /**
+     * The least window of a link. It is well below what a leader keeps in flight, so that on hosts the commands of one
+     * group leave room for the entries of another. A huge value makes the windows fixed.
+     */
+    LEAST_WINDOW_BYTES(2 * 1024);
 
     private final long inProduction;
 

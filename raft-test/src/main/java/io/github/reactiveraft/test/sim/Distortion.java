@@ -52,6 +52,7 @@ final class Distortion implements Tuning {
             case RECENT_LOG_BYTES, FORWARDED_RESULT_BYTES, FORWARDED_ANSWER_BYTES -> new Sane(1, 8 * MIB);
             case SNAPSHOT_SLICE_BYTES -> new Sane(512, 8 * MIB);
             case WORKER_EVENT_BYTES -> new Sane(256, 32 * MIB);
+            case LEAST_WINDOW_BYTES -> new Sane(256, 8 * 1024);
             case WAITING_PEER_REQUESTS -> new Sane(32, 100_000);
             // Greater values would break a format or a promise of the manual.
             case SYNC_RECORD_DELAY -> new Sane(50 * MILLI, limit.inProduction());

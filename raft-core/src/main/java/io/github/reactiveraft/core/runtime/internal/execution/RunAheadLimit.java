@@ -2,15 +2,16 @@ package io.github.reactiveraft.core.runtime.internal.execution;
 
 import io.github.reactiveraft.api.session.BatchPacing;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
+import io.github.reactiveraft.core.runtime.internal.peer.LinkEstimate;
 import java.util.function.LongSupplier;
 
 /**
  * Decides when running ahead is of use; {@link DraftRules} decide whether it is safe. On the loop only.
  *
  * <p>It limits how many bytes of a service's writes may be uncommitted when the next batch begins. If links or disks
- * are full, commands had better wait outside the log, where their callers can still withdraw them. So the limit doubles
- * while commits are prompt, and is otherwise what would just have been. If the disks take longer than the network,
- * nothing runs ahead: batches would only wait for each other's syncs.
+ * are full, commands had better wait outside the log, where their callers can still withdraw them. So the limit is the
+ * {@link LinkEstimate} of the way to a majority. And nothing runs ahead unless the round trip is what makes a commit
+ * long: batches would only wait for each other's syncs.
  */
 final class RunAheadLimit {
 
@@ -20,7 +21,8 @@ final class RunAheadLimit {
     private final GroupContext group;
     private final LongSupplier roundTrip;
     private final BatchPacing pacing;
-    private long bytes;
+    private final LinkEstimate link;
+    private boolean wasPrompt;
 
     /** The batches whose last entry has no outcome yet. */
     private int batchCount;
@@ -32,12 +34,13 @@ final class RunAheadLimit {
     RunAheadLimit(GroupContext group, LongSupplier roundTrip) {
         this.group = group;
         this.roundTrip = roundTrip;
+        this.link = LinkEstimate.of(group, 0);
         this.pacing = new BatchPacing(1, group.loop(), group.time()::nanos);
     }
 
     /** @param wake runs if the next batch becomes due before the next commit */
     boolean isDue(long bytesInFlight, Runnable wake) {
-        return bytesInFlight < bytes && pacing.isDue(batchCount, wake);
+        return wasPrompt && bytesInFlight < link.bytes() && pacing.isDue(batchCount, wake);
     }
 
     /** Returns the time, for {@link #onProposed}. */
@@ -54,13 +57,9 @@ final class RunAheadLimit {
     void onApplied(Proposed batch) {
         batchCount--;
         pacing.answered(batch.begunAt());
-        long taken = group.time().nanos() - batch.begunAt();
-        long prompt = PROMPT_ROUND_TRIPS * roundTrip.getAsLong();
-        if (taken <= prompt) {
-            bytes = Math.max(bytes, 2 * batch.bytesInFlight());
-        } else {
-            bytes = (long) (batch.bytesInFlight() * (double) prompt / (double) taken);
-        }
+        long now = group.time().nanos();
+        link.onAnswer(batch.bytesInFlight(), batch.begunAt(), now);
+        wasPrompt = now - batch.begunAt() <= PROMPT_ROUND_TRIPS * roundTrip.getAsLong();
     }
 
     void onFailed() {

@@ -8,6 +8,7 @@ import io.github.reactiveraft.api.model.Ticket;
 import io.github.reactiveraft.api.session.BatchPacing;
 import io.github.reactiveraft.api.spi.BatchOutcome;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
+import io.github.reactiveraft.core.runtime.internal.peer.LinkEstimate;
 import io.github.reactiveraft.core.runtime.internal.peer.PeerRequestSizer;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -29,9 +30,20 @@ import reactor.core.publisher.MonoSink;
  *
  * <p>At most {@code windowBytes} are unanswered, and of those only as many are on the link as it carries in a moment. A
  * command's answer cannot tell how many that are, because it also waits for disks. So a ping follows each half of the
- * link's limit. Its answer shows that the bytes before it have arrived, and its delay adjusts the {@link LinkCapacity}.
+ * link's limit. Its answer shows that the bytes before it have arrived, and its delay adjusts the {@link LinkEstimate}.
  */
 final class ForwardWindow {
+    /** More could fill a narrow link for longer than an election timeout before the first ping is answered. */
+    private static final long FIRST_BYTES = 4 * 1024;
+
+    /** A link is narrow if it holds up pings with less than this on it. */
+    private static final long NARROW_BYTES = 32 * 1024;
+
+    /**
+     * So many times the bytes on a narrow link may wait for their answers, which leaves time for the disks. Half as
+     * many may if the leader is behind, because they would only add to its queue.
+     */
+    private static final int UNANSWERED_FACTOR = 4;
 
     /** How commands reach the leader. */
     interface Link {
@@ -70,6 +82,13 @@ final class ForwardWindow {
     private long resultBytes;
 
     private int inFlightCount;
+
+    /** Whether commands wait on the leader for more than an election timeout, as of the latest ping. */
+    private boolean isLeaderBehind;
+
+    /** How long the latest commands took, on the link and on the leader. */
+    private long answerNanos;
+
     private boolean isDraining;
     private long sentUpTo;
     private long pingedUpTo;
@@ -79,7 +98,10 @@ final class ForwardWindow {
 
     // What is known of the link to the latest leader.
     private @Nullable NodeId latestLeader;
-    private LinkCapacity capacity;
+    private LinkEstimate estimate;
+
+    /** Whether the latest ping may have waited. */
+    private boolean isBusy;
 
     /** @param starter subscribes to a request */
     ForwardWindow(GroupContext group, Link link, Function<Mono<?>, Disposable> starter) {
@@ -88,7 +110,7 @@ final class ForwardWindow {
         this.link = link;
         this.starter = starter;
         this.pacing = new BatchPacing(group.tuning().intOf(Limit.FREE_FORWARDS), group.loop(), group.time()::nanos);
-        this.capacity = newCapacity();
+        this.estimate = LinkEstimate.of(group, FIRST_BYTES);
     }
 
     /** Sends a command when it is its turn. The result is empty if the claim withdraws it. */
@@ -141,16 +163,25 @@ final class ForwardWindow {
         return slot;
     }
 
-    private boolean hasRoom() {
+    /** Whether the limits in bytes let another command leave. */
+    synchronized boolean hasRoom() {
         return unansweredBytes == 0
-                || (unansweredBytes < capacity.unansweredBytes() && sentUpTo - arrivedUpTo < capacity.bytes());
+                || (unansweredBytes < mostUnanswered() && sentUpTo - arrivedUpTo < estimate.bytes());
+    }
+
+    /** On a narrow link, commands that would only wait on the leader must not take the room that replication needs. */
+    private long mostUnanswered() {
+        long windowBytes = group.limits().windowBytes();
+        return isBusy && estimate.bytes() < NARROW_BYTES
+                ? Math.min(windowBytes, (isLeaderBehind ? UNANSWERED_FACTOR / 2 : UNANSWERED_FACTOR) * estimate.bytes())
+                : windowBytes;
     }
 
     /** 0 if the first command goes alone. One byte of a request is the type of its message. */
     private long batchBytes() {
         return link.takesBatches() && waiting.iterator().next().command.isBatchable()
                 ? Math.min(
-                        capacity.bytes() / 2,
+                        estimate.bytes() / 2,
                         Math.min(ForwardedBatch.MAX_BYTES, group.limits().entryBytes() - 1))
                 : 0;
     }
@@ -236,7 +267,9 @@ final class ForwardWindow {
     private void countAsSent(Slot slot) {
         if (!slot.leader.equals(latestLeader)) {
             latestLeader = slot.leader;
-            capacity = newCapacity();
+            isBusy = false;
+            answerNanos = 0;
+            estimate = LinkEstimate.of(group, FIRST_BYTES);
         }
         inFlightCount++;
         slot.sentAt = pacing.sent();
@@ -244,10 +277,10 @@ final class ForwardWindow {
         sentUpTo += slot.byteCount;
         slot.end = sentUpTo;
         slot.seenAnsweredUpTo = answeredUpTo;
-        if (sentUpTo - Math.max(pingedUpTo, arrivedUpTo) >= capacity.bytes() / 2) {
+        if (sentUpTo - Math.max(pingedUpTo, arrivedUpTo) >= estimate.bytes() / 2) {
             pingedUpTo = sentUpTo;
             slot.bytesOnLink = sentUpTo - arrivedUpTo;
-            slot.isProbe = capacity.onPingSent();
+            slot.bytesInWindow = Math.min(slot.bytesOnLink, Math.max(estimate.bytes(), slot.byteCount));
         }
     }
 
@@ -264,27 +297,33 @@ final class ForwardWindow {
 
     private synchronized void onPing(Slot slot, boolean isAnswered) {
         arrivedUpTo = Math.max(arrivedUpTo, slot.end);
-        long taken = group.time().nanos() - slot.sentAt;
-        if (capacity.isMuchLessThan(waitingBytes)) {
+        if (estimate.bytes() < group.limits().windowBytes() && waitingBytes > UNANSWERED_FACTOR * estimate.bytes()) {
             group.speed().linkIsFull(slot.leader);
         }
-        if (!isAnswered) {
-            capacity.onPingLost();
-        } else if (slot.isProbe) {
-            capacity.onProbe(slot.bytesOnLink, taken);
-        } else {
-            capacity.onPing(slot.bytesOnLink, taken, !waiting.isEmpty());
-        }
-    }
 
-    private LinkCapacity newCapacity() {
-        return new LinkCapacity(
-                group.timing().electionTimeoutMin().toNanos(), group.limits().windowBytes());
+        long now = group.time().nanos();
+        long taken = now - slot.sentAt;
+        if (isAnswered) {
+            estimate.onAnswer(slot.bytesInWindow, slot.sentAt, now);
+        } else {
+            estimate.onLoss();
+        }
+        // On a link that was never idle, even the fastest ping has waited.
+        isBusy = !isAnswered
+                || estimate.isHeldUp()
+                || taken >= group.timing().electionTimeoutMin().toNanos() / 2;
+        isLeaderBehind =
+                answerNanos - taken > group.timing().electionTimeoutMax().toNanos();
+        // Commands that would only wait on the leader must not keep a queue in front of entries and their answers.
+        if (isLeaderBehind && estimate.isHeldUp()) {
+            estimate.giveWay(now);
+        }
     }
 
     /** Where commits are fast, the command is answered together with its ping, which is then cancelled. */
     private void onAnswer(Slot slot) {
         pacing.answered(slot.sentAt);
+        answerNanos = group.time().nanos() - slot.sentAt;
         answeredUpTo = Math.max(answeredUpTo, slot.end);
         if (slot.bytesOnLink > 0 && arrivedUpTo < slot.end) {
             onPing(slot, true);
@@ -366,7 +405,9 @@ final class ForwardWindow {
         /** How many bytes were on the link with it, if a ping follows it; else 0. */
         long bytesOnLink;
 
-        boolean isProbe;
+        /** The same without the part by which it exceeds the window, because any window is exceeded likewise. */
+        long bytesInWindow;
+
         long sentAt;
         long seenAnsweredUpTo;
 

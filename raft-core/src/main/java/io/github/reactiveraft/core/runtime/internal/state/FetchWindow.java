@@ -1,6 +1,7 @@
 package io.github.reactiveraft.core.runtime.internal.state;
 
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
+import io.github.reactiveraft.core.runtime.internal.peer.LinkEstimate;
 import io.github.reactiveraft.core.runtime.internal.peer.PeerRequestSizer;
 import java.time.Duration;
 import java.util.function.Function;
@@ -10,8 +11,8 @@ import reactor.core.publisher.MonoSink;
 import reactor.core.publisher.Sinks;
 
 /**
- * Limits the bytes of a snapshot that are requested and not yet passed on: to what the link carries in its round trip
- * and a moment more. So a long link is kept full, and commands never wait long behind the chunks. On the loop only.
+ * Limits the bytes of a snapshot that are requested and not yet passed on: to what the {@link LinkEstimate} allows. So
+ * a long link is kept full, and commands never wait long behind the chunks. On the loop only.
  */
 final class FetchWindow {
 
@@ -20,25 +21,19 @@ final class FetchWindow {
 
     static final int MAX_COUNT = 64;
 
-    /** How long the chunks may queue on the link. */
-    private static final long QUEUE_NANOS = Duration.ofMillis(40).toNanos();
-
     private final GroupContext group;
-    private final PeerRequestSizer size;
-    private long limit;
+    private final LinkEstimate link;
     private long byteCount;
     private int count;
-    private long roundTrip;
+
     private @Nullable MonoSink<Void> waiting;
 
     /** Completes when the latest chunk has arrived. */
     private Mono<Void> latest = Mono.empty();
 
-    /** @param size knows the time of a first answer */
-    FetchWindow(GroupContext group, PeerRequestSizer size) {
+    FetchWindow(GroupContext group) {
         this.group = group;
-        this.size = size;
-        this.roundTrip = size.shortestNanos();
+        this.link = LinkEstimate.of(group, 0);
     }
 
     /** Completes when the next chunk may be requested; for one subscriber at a time. */
@@ -47,7 +42,7 @@ final class FetchWindow {
     }
 
     private boolean hasRoom() {
-        return count < MIN_COUNT || byteCount + size.bytes() <= limit;
+        return count < MIN_COUNT || byteCount < link.bytes();
     }
 
     /**
@@ -68,18 +63,9 @@ final class FetchWindow {
         return request.apply(PeerRequestSizer.timeout(group.timing(), MIN_COUNT * bytesOnLink))
                 .timeout(overdue)
                 .doOnNext(arrived -> {
-                    adjust(chunkBytes, bytesOnLink, group.time().nanos() - askedAt);
+                    link.onAnswer(bytesOnLink, askedAt, group.time().nanos());
                     arrival.emitEmpty(Sinks.EmitFailureHandler.FAIL_FAST);
                 });
-    }
-
-    /** Without a queue, the limit doubles in each round trip. With one, it is what would just have been in time. */
-    private void adjust(int chunkBytes, long bytesOnLink, long takenNanos) {
-        roundTrip = Math.min(roundTrip, takenNanos);
-        long fitting = (long) (bytesOnLink * (double) (roundTrip + QUEUE_NANOS) / Math.max(1, takenNanos));
-        long grown = Math.min(Math.max(limit, bytesOnLink) + chunkBytes, 2 * bytesOnLink);
-        long wanted = takenNanos - roundTrip < QUEUE_NANOS / 2 ? Math.max(limit, grown) : fitting;
-        limit = Math.min(group.limits().windowBytes(), wanted);
     }
 
     void release(int chunkBytes) {

@@ -206,7 +206,7 @@ public final class SnapshotFetcher {
     }
 
     private Flux<Taken> rest(Fetch fetch, long from, PeerRequestSizer size) {
-        FetchWindow window = new FetchWindow(group, size);
+        FetchWindow window = new FetchWindow(group);
         AtomicLong offset = new AtomicLong(from);
         return Mono.defer(window::room)
                 .then(Mono.fromSupplier(() -> {
