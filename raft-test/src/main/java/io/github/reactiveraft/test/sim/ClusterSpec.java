@@ -3,6 +3,7 @@ package io.github.reactiveraft.test.sim;
 import io.github.reactiveraft.api.FileStateMachine;
 import io.github.reactiveraft.api.RaftSettings;
 import io.github.reactiveraft.api.SnapshotPolicy;
+import io.github.reactiveraft.api.internal.Limit;
 import io.github.reactiveraft.api.spi.LogStorage;
 import io.github.reactiveraft.core.runtime.internal.group.QueueTime;
 import io.github.reactiveraft.core.runtime.internal.leadership.LeaderPolicy;
@@ -32,6 +33,7 @@ public final class ClusterSpec {
     private boolean mayReplicasDiffer;
     private boolean hasElectionOrder;
     private boolean hasExactClocks;
+    private boolean hasFixedWindows;
     private int maxFeatureLevel = Integer.MAX_VALUE;
     private LeaderPolicy leaders = LeaderPolicy.DEFAULTS;
     private Media media = (simulation, node) -> new MemoryDisk(new MemoryStorage());
@@ -145,6 +147,15 @@ public final class ClusterSpec {
     }
 
     /**
+     * Lets members always use all of {@code windowBytes} for forwarded commands, snapshots and uncommitted writes. By
+     * default, they adapt these windows to their links. This shows what the adaptation gains or costs.
+     */
+    public ClusterSpec fixedWindows() {
+        this.hasFixedWindows = true;
+        return this;
+    }
+
+    /**
      * Limits the feature level of all members, see {@link io.github.reactiveraft.core.RaftServer#maxFeatureLevel}. With
      * level 0, the cluster gets no id.
      */
@@ -233,6 +244,9 @@ public final class ClusterSpec {
                 reproduction.isEmpty() ? Simulation.ofSeed(seed) : Simulation.ofSeed(seed, reproduction);
         if (hasExactClocks) {
             simulation.useExactClocks();
+        }
+        if (hasFixedWindows) {
+            simulation.setLimit(Limit.LEAST_WINDOW_BYTES, Integer.MAX_VALUE);
         }
         return simulation;
     }

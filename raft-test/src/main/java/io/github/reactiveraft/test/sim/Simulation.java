@@ -1,5 +1,6 @@
 package io.github.reactiveraft.test.sim;
 
+import io.github.reactiveraft.api.internal.Limit;
 import io.github.reactiveraft.api.internal.Tuning;
 import io.github.reactiveraft.api.session.SignalTurn;
 import io.github.reactiveraft.test.logs.NodeLogs;
@@ -342,6 +343,11 @@ public final class Simulation {
     public void distortLimits(boolean isExtreme) {
         tuning = new Distortion(random("limits"), isExtreme);
         note("The internal limits are " + tuning);
+    }
+
+    void setLimit(Limit changed, long value) {
+        Tuning others = tuning;
+        tuning = limit -> limit == changed ? value : others.valueOf(limit);
     }
 
     Tuning tuning() {

@@ -1,6 +1,7 @@
 package io.github.reactiveraft.test.load;
 
 import io.github.reactiveraft.test.sim.SimLink;
+import io.github.reactiveraft.test.sim.Simulation;
 import java.time.Duration;
 import java.util.List;
 import reactor.core.publisher.Flux;
@@ -68,10 +69,14 @@ public enum Hardship {
     }
 
     private static void vary(Bench bench, List<SimLink> links) {
-        long swellMillis = bench.plan.between(40, 120);
-        Flux.interval(Duration.ofMillis(STEP_MILLIS), bench.simulation().scheduler())
+        vary(bench.simulation(), links, bench.plan.between(40, 120));
+    }
+
+    /** Lets the delay of each link swell from 35 ms by so much and fall again, once a second. */
+    static void vary(Simulation simulation, List<SimLink> links, long swellMillis) {
+        Flux.interval(Duration.ofMillis(STEP_MILLIS), simulation.scheduler())
                 .map(step -> Duration.ofMillis(35 + swellMillis * (step % STEPS_PER_SWELL) / STEPS_PER_SWELL))
-                .subscribe(delay -> links.forEach(link -> link.slow(delay, Duration.ZERO)), bench.simulation()::fail);
+                .subscribe(delay -> links.forEach(link -> link.slow(delay, Duration.ZERO)), simulation::fail);
     }
 
     private static void followLeader(Bench bench) {
