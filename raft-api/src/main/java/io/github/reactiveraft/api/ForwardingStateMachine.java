@@ -94,8 +94,8 @@ public abstract class ForwardingStateMachine<C, Q, R> implements StateMachine<C,
     }
 
     @Override
-    public boolean isUrgent(C command) {
-        return target.isUrgent(command);
+    public boolean bypassesCommandQueues(C command) {
+        return target.bypassesCommandQueues(command);
     }
 
     @Override

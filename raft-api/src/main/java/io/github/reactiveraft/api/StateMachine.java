@@ -29,9 +29,9 @@ import reactor.core.publisher.Mono;
  *
  * <p>Each node needs its own instance. The node calls the methods one at a time on its event loop, so they must not
  * block, and the state needs no locks. There are two exceptions: the streams of {@link #snapshot} and {@link #restore}
- * run on another thread, and {@link #validate}, {@link #isUrgent} and the methods of {@link Codecs} can be called on
- * any thread. If your state machine has to block, for example on a database, implement {@link BlockingStateMachine} or
- * {@link FileStateMachine}.
+ * run on another thread, and {@link #validate}, {@link #bypassesCommandQueues} and the methods of {@link Codecs} can be
+ * called on any thread. If your state machine has to block, for example on a database, implement
+ * {@link BlockingStateMachine} or {@link FileStateMachine}.
  *
  * @param <C> commands, which change the state
  * @param <Q> queries, which only read it
@@ -149,14 +149,17 @@ public interface StateMachine<C, Q, R> extends Codecs<C, Q, R> {
     default void validate(C command) {}
 
     /**
-     * Returns whether a command must be admitted although others are refused because of the setting
-     * {@code max-queue-time}. Use it for the few cheap commands whose refusal would do damage, such as the renewal of a
-     * lease. An urgent command still waits for those before it in the log.
+     * Returns whether a command is urgent, so that the queues in front of the log should not hold it up. Use it for the
+     * few cheap commands whose refusal or delay would do damage, such as the renewal of a lease.
+     *
+     * <p>Such a command is admitted although others are refused because of the setting {@code max-queue-time}. If it
+     * has at most 256 bytes, it may also use the reserve of a full queue, and it passes the commands that wait on a
+     * follower for the link to the leader. It still waits for those before it in the log.
      *
      * <p>The method is called on any member and on any thread, so it should look only at the command. It must not
      * block. An exception counts as false, which is also the default.
      */
-    default boolean isUrgent(C command) {
+    default boolean bypassesCommandQueues(C command) {
         return false;
     }
 

@@ -161,8 +161,8 @@ public final class RaftServer<C, Q, R> {
      * who have gone, and which never ends.
      *
      * <p>Choose a quarter to a half of the callers' timeout, and well above the usual latency. Set the same on all
-     * members. Commands that are admitted already, {@link StateMachine#isUrgent urgent} ones and reads are not
-     * affected.
+     * members. Commands that are admitted already, {@link StateMachine#bypassesCommandQueues urgent} ones and reads are
+     * not affected.
      *
      * @param limit 50 ms to 1 hour, or zero for no limit
      * @throws IllegalArgumentException if it is out of range

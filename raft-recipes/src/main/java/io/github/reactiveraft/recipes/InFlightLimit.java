@@ -1,16 +1,22 @@
 package io.github.reactiveraft.recipes;
 
 import io.github.reactiveraft.api.RaftException;
+import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import reactor.core.Disposable;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
+import reactor.core.scheduler.Scheduler;
 
 /**
  * Limits the ordinary requests of one {@link Recipes} that are under way; further ones wait here, in their order.
- * Renewals go past it, so they neither queue behind the application's backlog nor find the client full. For any thread.
+ * Renewals go past it, so they neither queue behind the application's backlog nor find the client full. But nothing
+ * passes what is in a socket or a log, so while a session lives, only as much is under way as is answered soon. For any
+ * thread.
  */
 final class InFlightLimit {
     /** Well below what a client and a node let wait by default. */
@@ -26,6 +32,7 @@ final class InFlightLimit {
     private long waitingBytes;
     private int sentCount;
     private long sentBytes;
+    private @Nullable Pace pace;
     private boolean isNarrow;
     private boolean isSending;
 
@@ -39,13 +46,77 @@ final class InFlightLimit {
         }
     }
 
+    /** How many bytes are answered within the time that they may delay a renewal. */
+    private static final class Pace {
+        /** About what a request takes on a link and in a log beside its values. */
+        private static final int REQUEST_BYTES = 128;
+
+        /** The narrowest usable link carries this in two seconds. */
+        private static final long LEAST_BYTES = 32 * 1024;
+
+        private final long allowedNanos;
+        private final Scheduler clock;
+        private long bytes = LEAST_BYTES;
+        private long fastest = Long.MAX_VALUE;
+
+        Pace(Duration allowed, Scheduler clock) {
+            this.allowedNanos = allowed.toNanos();
+            this.clock = clock;
+        }
+
+        long now() {
+            return clock.now(TimeUnit.NANOSECONDS);
+        }
+
+        /** It at most doubles, because a fast answer to a few bytes says little about many. */
+        void onAnswer(long bytesUnderWay, long sentAt) {
+            long delay = Math.max(1, now() - sentAt);
+            fastest = Math.min(fastest, delay);
+            double part = Math.min(2, (double) (fastest + allowedNanos) / delay);
+            bytes = Math.max(part >= 1 ? bytes : LEAST_BYTES, (long) (bytesUnderWay * part));
+        }
+    }
+
+    /** Until the result is disposed, the requests under way delay another one by about this time at most. */
+    Disposable keepQueueWithin(Duration allowed, Scheduler clock) {
+        Pace own = new Pace(allowed, clock);
+        synchronized (this) {
+            pace = own;
+        }
+        return () -> {
+            synchronized (this) {
+                pace = pace == own ? null : pace;
+            }
+            sendWaiting();
+        };
+    }
+
     /** Subscribes to the request when it is its turn. */
     <T> Mono<T> inTurn(int bytes, Mono<T> request) {
         return Mono.defer(() -> {
             Turn turn = new Turn(bytes);
-            Mono<T> sent = request.doOnError(RaftException.Unavailable.class, this::failWaiting);
+            Mono<T> sent =
+                    Mono.defer(() -> timed(request)).doOnError(RaftException.Unavailable.class, this::failWaiting);
             return (enter(turn) ? sent : turn.start.asMono().then(sent)).doFinally(signal -> leave(turn));
         });
+    }
+
+    private synchronized <T> Mono<T> timed(Mono<T> request) {
+        Pace timing = pace;
+        if (timing == null) {
+            return request;
+        }
+        long bytesUnderWay = bytesUnderWay();
+        long sentAt = timing.now();
+        return request.doOnNext(answer -> {
+            synchronized (this) {
+                timing.onAnswer(bytesUnderWay, sentAt);
+            }
+        });
+    }
+
+    private long bytesUnderWay() {
+        return sentBytes + (long) sentCount * Pace.REQUEST_BYTES;
     }
 
     /** While a renewal is late, only one request is under way: the cluster has enough to do. */
@@ -72,7 +143,8 @@ final class InFlightLimit {
     }
 
     private boolean fits(Turn turn) {
-        return sentCount == 0 || (!isNarrow && sentCount < MOST_SENT && sentBytes + turn.bytes <= MOST_SENT_BYTES);
+        boolean isPaced = isNarrow || (pace != null && bytesUnderWay() >= pace.bytes);
+        return sentCount == 0 || (!isPaced && sentCount < MOST_SENT && sentBytes + turn.bytes <= MOST_SENT_BYTES);
     }
 
     private void markSent(Turn turn) {

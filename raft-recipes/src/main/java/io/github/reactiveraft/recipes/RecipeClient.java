@@ -15,6 +15,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
@@ -84,6 +85,11 @@ final class RecipeClient {
     /** Holds other requests back for as long as a renewal is late. */
     void yieldToRenewals(boolean isRenewalLate) {
         window.narrow(isRenewalLate);
+    }
+
+    /** Until the result is disposed, other requests delay a renewal by about this time at most. */
+    Disposable leaveRoomForRenewals(Duration allowed) {
+        return window.keepQueueWithin(allowed, sessionTimers);
     }
 
     /** Uses a newer command if its version is in force, and otherwise one that does about the same. */

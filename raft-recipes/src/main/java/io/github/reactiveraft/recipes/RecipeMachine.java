@@ -88,7 +88,7 @@ public final class RecipeMachine
 
     /** An overload must not cost a client its session, nor keep it from giving back what it holds. */
     @Override
-    public boolean isUrgent(RecipeMessage command) {
+    public boolean bypassesCommandQueues(RecipeMessage command) {
         return command instanceof SessionRules.Renew
                 || command instanceof SessionRules.Open
                 || command instanceof SessionRules.OpenAs

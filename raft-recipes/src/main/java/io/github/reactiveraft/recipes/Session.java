@@ -33,6 +33,9 @@ final class Session {
     private static final int RENEWALS_PER_TIMEOUT = 6;
     private static final Duration LONGEST_WAIT_AT_CLOSE = Duration.ofSeconds(3);
 
+    /** The client's own requests may delay a renewal by this part of the timeout, which ends before the next is due. */
+    private static final int QUEUE_PART = 8;
+
     /** One may hang without holding up the next. More would only add to the load of a slow cluster. */
     private static final int MOST_RENEWALS_UNDER_WAY = 2;
 
@@ -97,6 +100,7 @@ final class Session {
     }
 
     void start() {
+        upkeep.add(client.leaveRoomForRenewals(timeout.dividedBy(QUEUE_PART)));
         upkeep.add(Flux.merge(clusterChange(), lapse(), renewals(), grants()).subscribe(never -> {}, this::failed));
     }
 

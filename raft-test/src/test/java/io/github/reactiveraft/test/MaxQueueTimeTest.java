@@ -188,7 +188,7 @@ class MaxQueueTimeTest {
                 new BuiltIn.Claim("mailer"),
                 new Store(TEXT));
 
-        assertThat(commands.map(Signature::message).map(SERVICE.machine()::isUrgent))
+        assertThat(commands.map(Signature::message).map(SERVICE.machine()::bypassesCommandQueues))
                 .containsExactly(true, true, false, false);
     }
 

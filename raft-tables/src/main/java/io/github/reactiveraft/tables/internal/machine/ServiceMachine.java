@@ -139,7 +139,7 @@ public final class ServiceMachine
 
     /** A worker that loses its lease repeats effects, which adds to the overload. */
     @Override
-    public boolean isUrgent(ServiceMessage message) {
+    public boolean bypassesCommandQueues(ServiceMessage message) {
         return ClientCommands.keepsLease(Json.tagOf(JsonMessage.bytesOf(message)));
     }
 

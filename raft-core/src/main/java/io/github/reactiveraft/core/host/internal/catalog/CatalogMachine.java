@@ -54,7 +54,7 @@ public final class CatalogMachine extends CatalogCodecs implements StateMachine<
 
     /** Operators need the catalog most when the hosts are overloaded. */
     @Override
-    public boolean isUrgent(String command) {
+    public boolean bypassesCommandQueues(String command) {
         return true;
     }
 

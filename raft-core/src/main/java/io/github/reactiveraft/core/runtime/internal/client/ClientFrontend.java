@@ -8,7 +8,6 @@ import io.github.reactiveraft.api.RaftSettings;
 import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.api.internal.Limit;
 import io.github.reactiveraft.api.model.Bytes;
-import io.github.reactiveraft.api.model.EntryBatch;
 import io.github.reactiveraft.api.model.Proposal;
 import io.github.reactiveraft.api.model.RaftRequest.Forward;
 import io.github.reactiveraft.api.model.RaftResponse;
@@ -107,7 +106,7 @@ public final class ClientFrontend<C, Q, R> {
         this.payloads = new PayloadCodec(settings.limits().entryBytes());
         this.validator = new CommandValidator<>(settings.node(), machine, payloads, loop);
         this.queueTime = group.queueTime();
-        this.admission = new CommandAdmission(group, this::refusal, validator::isUrgent);
+        this.admission = new CommandAdmission(group, this::refusal, validator::bypassesCommandQueues);
         if (machine.leaderExecution().isEmpty()) {
             group.heap().countWaiting(admission.withoutReserve());
         }
@@ -190,7 +189,7 @@ public final class ClientFrontend<C, Q, R> {
     }
 
     private Runnable admit(Bytes payload) {
-        return admission.admit(EntryBatch.ENTRY_OVERHEAD + payload.length());
+        return admission.admitCommand(payload);
     }
 
     private Mono<R> submission(Supplier<C> command) {
@@ -215,8 +214,15 @@ public final class ClientFrontend<C, Q, R> {
             return observer.proposal(proposals.submit(proposal(ticket, payload), claim, queueTime.enter()))
                     .map(unshared);
         }
-        return Mono.using(queueTime::enter, endWait -> forwarding.submit(leader, ticket, payload, claim), Runnable::run)
+        return Mono.using(queueTime::enter, endWait -> forward(leader, ticket, payload, claim), Runnable::run)
                 .map(this::ownResult);
+    }
+
+    /** Commands that are under way together have no order, so an urgent one may pass those that wait for the link. */
+    private Mono<Bytes> forward(NodeId leader, @Nullable Ticket ticket, Bytes payload, BooleanSupplier claim) {
+        return forwarding.isBlocked() && admission.mayGoFirst(payload)
+                ? forwarding.sendAtOnce(leader, ticket, payload, claim)
+                : forwarding.submit(leader, ticket, payload, claim);
     }
 
     private R ownResult(Bytes result) {
@@ -252,7 +258,7 @@ public final class ClientFrontend<C, Q, R> {
         admission.requireShortWait(payload);
         return Mono.using(
                 () -> admission.admit(ticket, payload),
-                release -> forwarding.submit(leader, ticket, payload, () -> true),
+                release -> forward(leader, ticket, payload, () -> true),
                 Runnable::run);
     }
 

@@ -86,7 +86,13 @@ public final class LeaderForwarding {
                 isUrgent -> urgent.leave(ticket.session()));
     }
 
-    private Mono<Bytes> sendAtOnce(NodeId leader, Ticket ticket, Bytes payload, BooleanSupplier claim) {
+    /** Whether a new command would wait until others have arrived or are answered. */
+    public boolean isBlocked() {
+        return !window.hasRoom();
+    }
+
+    /** Like {@link #submit}, but past all commands that wait. Call it when the result is about to be subscribed to. */
+    public Mono<Bytes> sendAtOnce(NodeId leader, @Nullable Ticket ticket, Bytes payload, BooleanSupplier claim) {
         RaftException refusal = refusal(leader);
         if (refusal != null) {
             return Mono.error(refusal);

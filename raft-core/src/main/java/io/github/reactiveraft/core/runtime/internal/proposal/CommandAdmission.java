@@ -73,6 +73,22 @@ public final class CommandAdmission {
         return () -> admission.release(size);
     }
 
+    /** Whether a command is small, and urgent in the eyes of the state machine. Asking that decodes it. */
+    public boolean mayGoFirst(Bytes payload) {
+        return payload.length() <= UrgentCommands.SMALL_BYTES && isExempt.test(payload);
+    }
+
+    /** Like {@link #admit(int)} for a command without a ticket yet, which may use the reserve if it may go first. */
+    public Runnable admitCommand(Bytes payload) {
+        int size = EntryBatch.ENTRY_OVERHEAD + payload.length();
+        RaftException overloaded = admission.admit(size);
+        if (overloaded != null && (!mayGoFirst(payload) || reserve.admit(size) != null)) {
+            throw refusal.apply(overloaded);
+        }
+        Admission counted = overloaded == null ? admission : reserve;
+        return () -> counted.release(size);
+    }
+
     /** Like {@link #admit(int)} for a command of another process, whose wait begins now. */
     public Runnable admit(@Nullable Ticket ticket, Bytes payload) {
         Runnable release = count(ticket, payload);
@@ -87,11 +103,11 @@ public final class CommandAdmission {
     private Runnable count(@Nullable Ticket ticket, Bytes payload) {
         int size = EntryBatch.ENTRY_OVERHEAD + payload.length();
         if (ticket == null) {
-            return admit(size);
+            return admitCommand(payload);
         }
         boolean isUrgent = urgent.enter(ticket, payload);
         RaftException overloaded = admission.admit(size);
-        if (overloaded != null && (!isUrgent || reserve.admit(size) != null)) {
+        if (overloaded != null && (!(isUrgent || mayGoFirst(payload)) || reserve.admit(size) != null)) {
             urgent.leave(ticket.session());
             throw refusal.apply(overloaded);
         }

@@ -61,10 +61,10 @@ public final class CommandValidator<C> {
         return command;
     }
 
-    /** See {@link StateMachine#isUrgent}. A follower of an older release may not even know the command. */
-    public boolean isUrgent(Bytes payload) {
+    /** See {@link StateMachine#bypassesCommandQueues}. A follower of an older release may not even know the command. */
+    public boolean bypassesCommandQueues(Bytes payload) {
         try {
-            return machine.isUrgent(requireDecodable(payload));
+            return machine.bypassesCommandQueues(requireDecodable(payload));
         } catch (Throwable unknown) {
             return false;
         }

@@ -26,7 +26,7 @@ class LongWaitAdmissionTest extends FrontendFixture {
         bench.maxQueueTime = Duration.ofSeconds(1);
         machine = new Adder() {
             @Override
-            public boolean isUrgent(Long command) {
+            public boolean bypassesCommandQueues(Long command) {
                 if (command == CONFUSING) {
                     throw new IllegalStateException("A bug");
                 }

@@ -1,0 +1,95 @@
+package io.github.reactiveraft.recipes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.reactiveraft.api.Codec;
+import io.github.reactiveraft.api.RaftClient;
+import io.github.reactiveraft.test.RaftCluster;
+import io.github.reactiveraft.test.RaftClusterExtension;
+import io.github.reactiveraft.test.RaftClusters;
+import io.github.reactiveraft.test.sim.NetworkModel;
+import java.time.Duration;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import reactor.core.publisher.Flux;
+import reactor.test.StepVerifier;
+
+/** A process fills a map under its lock, faster than the links carry that. */
+@ExtendWith(RaftClusterExtension.class)
+@Tag("slow")
+class ImportUnderLockTest {
+    enum Place {
+        FOLLOWER,
+        LEADER,
+        REMOTE
+    }
+
+    @ParameterizedTest(name = "{0}: {1} values of {2} bytes at {3} bytes a second, with a timeout of {4} s")
+    @CsvSource(textBlock = """
+            FOLLOWER,  500,  10000, 250000, 10
+            LEADER,    500,  10000, 250000, 10
+            REMOTE,    500,  10000, 250000, 10
+            FOLLOWER,   40, 100000, 250000, 10
+            LEADER,     40, 100000, 250000,  5
+            LEADER,    600,   1000,  30000, 10
+            REMOTE,    400,   5000, 100000,  3
+            """)
+    void keepsItsLock(Place place, int count, int bytes, int perSecond, int timeout, RaftClusters clusters) {
+        var cluster = start(clusters);
+        narrow(cluster, perSecond);
+        RaftClient<RecipeMessage, RecipeMessage, RecipeMessage> client = switch (place) {
+            case FOLLOWER -> cluster.followers().get(0).raft().orElseThrow();
+            case LEADER -> cluster.leader().raft().orElseThrow();
+            case REMOTE -> cluster.backgroundClient("importer");
+        };
+        Recipes recipes = Recipes.over(client, Duration.ofSeconds(timeout), cluster.scheduler());
+        Duration begin = cluster.elapsed();
+
+        StepVerifier.create(cluster.drive(
+                        recipes.lock("import").guard(fill(recipes, count, bytes).count())))
+                .expectNext((long) count)
+                .verifyComplete();
+
+        assertThat(cluster.elapsed().minus(begin)).isLessThan(Duration.ofSeconds(3L * count * bytes / perSecond / 2));
+    }
+
+    @Test
+    void renewalPassesWhatAFollowerHasAdmittedAlready(RaftClusters clusters) {
+        var cluster = start(clusters);
+        narrow(cluster, 250_000);
+        var follower = cluster.followers().get(0).raft().orElseThrow();
+        Recipes locks = Recipes.over(follower, Duration.ofSeconds(10), cluster.scheduler());
+        // These have no session, so they send all their requests at once.
+        Recipes maps = Recipes.over(follower, Duration.ofSeconds(10), cluster.scheduler());
+
+        StepVerifier.create(cluster.drive(
+                        locks.lock("import").guard(fill(maps, 500, 10_000).count())))
+                .expectNext(500L)
+                .verifyComplete();
+    }
+
+    private static RaftCluster<RecipeMessage, RecipeMessage, RecipeMessage> start(RaftClusters clusters) {
+        var cluster = clusters.simulated(
+                RecipeMachine::new,
+                spec -> spec.seed(1).network(NetworkModel.reliable().withCarriage(NetworkModel.Carriage.CONNECTIONS)));
+        cluster.advance(Duration.ofSeconds(10));
+        return cluster;
+    }
+
+    private static <C, Q, R> void narrow(RaftCluster<C, Q, R> cluster, int perSecond) {
+        for (var from : cluster.nodes()) {
+            cluster.nodes().stream()
+                    .filter(to -> !to.equals(from))
+                    .forEach(to -> cluster.narrowLink(from, to, perSecond));
+        }
+    }
+
+    private static Flux<Integer> fill(Recipes recipes, int count, int bytes) {
+        var map = recipes.map("prices", Codec.utf8());
+        String value = "x".repeat(bytes);
+        return Flux.range(0, count).flatMap(n -> map.put("key" + n % 10, value).thenReturn(n));
+    }
+}
