@@ -42,7 +42,7 @@ public enum Hardship {
                 Load load = bench.load();
                 load.impatient(Duration.ofSeconds(2));
                 load.offer(PER_SECOND, 3);
-                load.offer(bench.plan.between(2, 8) * PER_SECOND, 3);
+                load.offer((double) bench.plan.between(2, 8) * PER_SECOND, 3);
                 yield measure(load, PER_SECOND, 20, 10);
             }
             case SLOWNESS_FOLLOWS_LEADER -> {
