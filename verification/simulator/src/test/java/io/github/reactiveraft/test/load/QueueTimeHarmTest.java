@@ -17,9 +17,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 class QueueTimeHarmTest {
 
     private static final int PER_SECOND = 30;
-    private static final Consumer<ClusterSpec> ON = spec -> spec.maxQueueTime(Duration.ofSeconds(1));
-    private static final Consumer<ClusterSpec> OFF = spec -> {};
-    private static final HarmCheck LIMIT = new HarmCheck("max-queue-time", ON, OFF);
+    private static final HarmCheck LIMIT =
+            new HarmCheck("max-queue-time", QueueTimeHarmTest::limitTheQueue, spec -> {});
+
+    private static void limitTheQueue(ClusterSpec spec) {
+        spec.maxQueueTime(Duration.ofSeconds(1));
+    }
 
     static Stream<Application<?, ?, ?>> applications() {
         return Stream.of(Application.nodes(), Application.service(), Application.hosts());
@@ -50,8 +53,9 @@ class QueueTimeHarmTest {
     @ParameterizedTest
     @MethodSource("applications")
     void overloadEndsOnlyWithTheLimit(Application<?, ?, ?> application) {
-        assertThat(percentServedAfterBurst(application, 1, ON)).isEqualTo(100);
-        assertThat(percentServedAfterBurst(application, 1, OFF)).isLessThan(50);
+        assertThat(percentServedAfterBurst(application, 1, QueueTimeHarmTest::limitTheQueue))
+                .isEqualTo(100);
+        assertThat(percentServedAfterBurst(application, 1, spec -> {})).isLessThan(50);
     }
 
     @Tag("sweep")
@@ -59,7 +63,7 @@ class QueueTimeHarmTest {
     @MethodSource("applications")
     void overloadEndsWithMoreSeeds(Application<?, ?, ?> application) {
         for (long seed = 2; seed <= 9; seed++) {
-            assertThat(percentServedAfterBurst(application, seed, ON))
+            assertThat(percentServedAfterBurst(application, seed, QueueTimeHarmTest::limitTheQueue))
                     .as("seed %d", seed)
                     .isEqualTo(100);
         }
@@ -74,7 +78,7 @@ class QueueTimeHarmTest {
         Load load = bench.load();
         load.impatient(Duration.ofSeconds(2));
         load.offer(PER_SECOND, 2);
-        load.offer(bench.plan.between(12, 16) * PER_SECOND, 3);
+        load.offer((double) bench.plan.between(12, 16) * PER_SECOND, 3);
         load.offer(PER_SECOND, 20);
         Load.Sent sent = load.offer(PER_SECOND, 5);
         load.offer(PER_SECOND, 2);

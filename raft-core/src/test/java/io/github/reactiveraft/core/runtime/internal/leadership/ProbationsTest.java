@@ -42,7 +42,7 @@ class ProbationsTest {
         bench.pass(Duration.ofMinutes(30));
         assertThat(secondsAfterAFailure()).isEqualTo(120);
 
-        bench.pass(Duration.ofMinutes(120));
+        bench.pass(Duration.ofHours(2));
         assertThat(probations.encode()).isEmpty();
         assertThat(secondsAfterAFailure()).isEqualTo(30);
     }
