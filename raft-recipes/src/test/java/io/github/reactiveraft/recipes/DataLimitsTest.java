@@ -1,8 +1,10 @@
 package io.github.reactiveraft.recipes;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.github.reactiveraft.api.HeapBudget;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -14,6 +16,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the replicas do at the limits of numbers, of the quota and of the heap. */
 class DataLimitsTest {
@@ -49,6 +52,27 @@ class DataLimitsTest {
         assertThat(LongStream.of(0, 999, 1_000)
                         .mapToObj(wait -> apply(new LegacyRateLimitRules.Reserve("r", second, second, wait))))
                 .containsExactly(number(0), number(-1), number(1_000));
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {-1, 0, 1_001})
+    void rateLimitOfVersion1RefusesACostThatIsNotWithinItsBurst(long cost) {
+        ByteBuffer command = ByteBuffer.wrap(Schema.CODEC.encode(new LegacyRateLimitRules.Reserve("r", 1, 1_000, 0)));
+        command.putLong(command.limit() - 3 * Long.BYTES, cost);
+
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> machine.commandCodec().decode(command))
+                .withMessageContaining("A cost in nanoseconds");
+    }
+
+    @Test
+    void atTheQuotaOnlyASemaphoreThatHasASizeCanBeResized() {
+        apply(new QuotaRules.Announce(new QuotaRules.Share("n1", QuotaRules.LEAST_BYTES), List.of("n1")));
+        apply(new PermitRules.Resize("old", 2));
+        apply(new QueueRules.Offer("q", bytes(Limits.VALUE_BYTES), 0));
+
+        assertThat(apply(new PermitRules.Resize("new", 3))).asString().contains("which is their limit");
+        assertThat(apply(new PermitRules.Resize("old", 3))).isEqualTo(MessageTypes.Numeric.NONE);
     }
 
     @Test

@@ -102,6 +102,21 @@ class RecipeMachineTest {
                 .withMessageContaining("is no Query");
     }
 
+    /** A role that is limited to some names may send any command that touches none. */
+    @Test
+    void onlyTheCommandsOfASessionAndItsClaimsTouchNoName() {
+        assertThat(allCommands(open()))
+                .filteredOn(command -> RecipeAccess.of(command).names().isEmpty())
+                .<Class<?>>map(Object::getClass)
+                .containsOnly(
+                        SessionRules.Open.class,
+                        SessionRules.OpenAs.class,
+                        SessionRules.Renew.class,
+                        SessionRules.Close.class,
+                        ClaimRules.Release.class,
+                        QueueRules.Settle.class);
+    }
+
     @Test
     void aFullStateRefusesDataButItsQueuesCanBeEmptied() {
         QueueRules.Offer offer = new QueueRules.Offer("q", LARGEST, 0);

@@ -67,6 +67,21 @@ class FailedRowsTest extends MachineFixture {
     }
 
     @Test
+    void laterFailureDoesNotPassOffTheNotesAsCompleteForARowThatFailedBeforeTheyWereKept() {
+        fill(1);
+        member = member.restartedAs(moving().build());
+        switchOn(2);
+        member.upgrade();
+        run(tx -> tx.put(OTHERS, 0, "new"));
+
+        deploy(moving().migration("next", ROWS, List.of(), (row, tx) -> {}));
+        hasBug = false;
+
+        assertThat(failedIds()).containsExactly("migration/move/0", "migration/next/0");
+        assertRetryRefused("migration/move/0", "--unsafe-overwrite");
+    }
+
+    @Test
     void removalBeyondTheLimitOfATransactionStillRefusesTheRetry() {
         failFor(1, moving());
 

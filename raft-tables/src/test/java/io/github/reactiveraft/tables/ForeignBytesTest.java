@@ -1,10 +1,12 @@
 package io.github.reactiveraft.tables;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.reactiveraft.api.internal.ServiceBytes;
 import io.github.reactiveraft.tables.internal.json.Json;
 import io.github.reactiveraft.tables.internal.protocol.JsonMessage;
+import io.github.reactiveraft.tables.internal.protocol.Signature;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.stream.Stream;
@@ -33,6 +35,16 @@ class ForeignBytesTest extends MachineFixture {
         assertThatThrownBy(() -> empty.install(new JsonMessage(Json.utf8(command))))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContaining("not that of a service");
+    }
+
+    @Test
+    void loggedCommandThatBeginsWithASpaceIsNotTakenForThatOfAnotherStateMachine() {
+        member = Member.replaying(base().build());
+        code = tx -> tx.put(ROWS, 1, "a");
+
+        member.send(" " + Signature.message(RUN).json());
+
+        assertThat(member.rows(ROWS)).isEqualTo("[{'key':1,'value':'a'}]");
     }
 
     @Test

@@ -157,6 +157,26 @@ class ImportVerdictsTest extends MachineFixture {
     }
 
     @Test
+    void fieldOfTheLeadersReleaseIsKeptBeforeTheSwitch() {
+        deploy(base().table(FORMER_USERS));
+        member = member.restartedAs(base().table(USERS).build());
+
+        assertThat(insert("users", row(1, "{'name':'Ann','mail':'a'}"))).containsExactly("INSERTED");
+        assertThat(member.rows(USERS)).contains("'mail':'a'");
+    }
+
+    @Test
+    void misspeltFieldIsNamedRatherThanTheOneThatIsThenMissing() {
+        deploy(base().table(USERS));
+
+        assertThat(insert("users", row(1, "{'nmae':'Ann'}")))
+                .singleElement()
+                .asString()
+                .startsWith("BAD")
+                .contains("nmae");
+    }
+
+    @Test
     void retiredFieldIsCountedOnceAndDoesNotExcuseAnUnknownOne() {
         deploy(base().table(USERS));
         deploy(base().table(USERS).retire("User.mail"));
@@ -200,5 +220,16 @@ class ImportVerdictsTest extends MachineFixture {
                 .satisfiesExactly(
                         shrunk -> assertThat(shrunk).isEqualTo("REPLACED"),
                         added -> assertThat(added).startsWith("STOPPED"));
+    }
+
+    @Test
+    void dryRunAndImportBothLetARowKeepItsSizeAboveTheQuota() {
+        fill(1);
+        setQuota(1);
+        List<Import.Row> rows = List.of(row(0, "'new'"));
+
+        assertThat(verdicts(new Import("rows", rows, true, false, DRY))).containsExactly("REPLACED");
+        assertThat(verdicts(new Import("rows", rows, true, false, Optional.empty())))
+                .containsExactly("REPLACED");
     }
 }

@@ -3,6 +3,7 @@ package io.github.reactiveraft.tables;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.reactiveraft.api.HeapBudget;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.session.ApplicationSwitch;
 import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
@@ -12,6 +13,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The leader's own commands when they come late, and what waits for the migration that a switch begins. */
 class SchemaSwitchTest extends MachineFixture {
@@ -69,6 +72,19 @@ class SchemaSwitchTest extends MachineFixture {
 
         member.apply(compacted);
         assertThat(member.machine.upgradeCommand()).isEmpty();
+    }
+
+    @Test
+    void logsAreDroppedForASwitchThatRetiresATableButNotForOneThatAddsOne() {
+        Table<Integer, String> third = Table.of("third", Integer.class, String.class);
+        step(proposalOf(base().table(third)));
+        assertThat(member.machine.leaderExecution().orElseThrow().compactionIndex())
+                .isZero();
+
+        step(proposalOf(base().table(third).retire("table others")));
+
+        assertThat(member.machine.leaderExecution().orElseThrow().compactionIndex())
+                .isPositive();
     }
 
     @Test
@@ -154,6 +170,45 @@ class SchemaSwitchTest extends MachineFixture {
         assertThatThrownBy(() -> member.submit(RUN))
                 .isInstanceOf(RaftException.Unavailable.class)
                 .hasMessageContaining("-Xmx");
+    }
+
+    @Test
+    void migrationThatHasMemoryAgainNoLongerReportsAFullHeap() {
+        fill(10);
+        ServiceMessage next = proposalOf(stoppingEverything());
+        limitHeap(0);
+        step(next);
+        assertThatThrownBy(() -> member.submit(RUN)).hasMessageContaining("-Xmx");
+
+        limitHeap(Long.MAX_VALUE);
+        step(Signature.message(new BuiltIn.Tick()));
+
+        assertThatThrownBy(() -> member.submit(RUN))
+                .isInstanceOf(RaftException.Unavailable.class)
+                .hasMessageNotContaining("-Xmx");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"40000, true", "60000, false"})
+    void migrationLeavesHalfOfTheReserveToConsumers(int growth, boolean isMigrated) {
+        fill(1);
+        ServiceMessage next = proposalOf(
+                base().migration("grow", ROWS, List.of(), (row, tx) -> tx.put(ROWS, row.key(), "x".repeat(growth))));
+        drawOn(new HeapBudget() {
+            @Override
+            public long room() {
+                return 0;
+            }
+
+            @Override
+            public long reserve() {
+                return 100_000;
+            }
+        });
+
+        member.apply(next);
+
+        assertThat(member.status().usedBytes() > growth).isEqualTo(isMigrated);
     }
 
     @Test

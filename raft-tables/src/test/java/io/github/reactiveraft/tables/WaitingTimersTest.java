@@ -62,6 +62,19 @@ class WaitingTimersTest extends MachineFixture {
     }
 
     @Test
+    void handlerCanCancelATimerRightAfterItsRetry() {
+        leaveWaiting("t");
+        member = member.restartedAs(reminding().build());
+        retry("timer/t@waiting");
+
+        boolean wasSet = ask(tx -> tx.cancel("t"));
+        member.advance(SECOND);
+
+        assertThat(wasSet).isTrue();
+        assertThat(member.rows(OTHERS)).isEqualTo("[]");
+    }
+
+    @Test
     void discardCancelsAWaitingTimer() {
         leaveWaiting("t");
 

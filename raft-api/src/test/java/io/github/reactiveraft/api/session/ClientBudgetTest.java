@@ -60,4 +60,15 @@ class ClientBudgetTest {
 
         assertThat(fill(group(), MIB)).isEqualTo(8);
     }
+
+    @Test
+    void commandOfAStreamWaitsIfItWouldPassHalfOfTheBudgetAndHalfOfItsGroupsShare() {
+        Admission busy = group();
+        budget.admit(busy, 3 * MIB);
+
+        assertThat(budget.hasRoomForStream(busy, MIB / 2)).isTrue();
+        assertThat(budget.hasRoomForStream(busy, MIB)).isFalse();
+        assertThat(budget.hasRoomForStream(group(), MIB)).isTrue();
+        assertThat(budget.hasRoomForStream(group(), MIB + 1)).isFalse();
+    }
 }

@@ -56,6 +56,15 @@ class ClusterSelectorTest {
         assertThat(next.isPresent()).isEqualTo(isFollowed);
     }
 
+    @Test
+    void laterGroupOnOtherHostsIsFollowedAtOnceEvenIfAHostStillLeadsTheEarlierOne() {
+        Cluster later = cluster(OTHER, "3 member led group=6", "x y z");
+        selector.begin(cluster(OWN, "3 member led group=5", "a b c"));
+
+        assertThat(survey(OWN, 0, later, cluster(OWN, "3 member led group=5", "a")))
+                .contains(later);
+    }
+
     @ParameterizedTest
     @CsvSource({"15, false", "16, true"})
     void onlyTheLatestSixteenForeignClustersAreRemembered(int laterCount, boolean isFollowed) {

@@ -66,6 +66,19 @@ class ParkedCallsTest {
         assertThat(sent).containsExactly(2);
     }
 
+    @Test
+    void noTimerRunsOnceAllCallsAreReleased() {
+        leaders = Flux.just(leader(1));
+        park(1).subscribe();
+        clock.advanceTimeBy(PAUSE);
+        long taskCount = clock.getScheduledTaskCount();
+
+        clock.advanceTimeBy(Duration.ofSeconds(1));
+
+        assertThat(sent).containsExactly(1);
+        assertThat(clock.getScheduledTaskCount()).isEqualTo(taskCount);
+    }
+
     private Mono<Throwable> park(int call) {
         return calls.park(calls.enter(), 0).doOnSuccess(none -> sent.add(call));
     }

@@ -89,6 +89,17 @@ class KnownDirectoriesTest {
     }
 
     @Test
+    void answerOfAFormerDirectoryDoesNotMakeAVoterOfTheLearnerThatTakesItsName() {
+        RaftCore core = leaderWithoutId(withLearner(voters(3), N4, 0), hard(1, null));
+        acknowledge(core, N4, 2);
+
+        run(core, new Event.MembershipProposed(core.view().epoch(), withLearner(voters(3), N4, 99)));
+        assertThat(acknowledge(core, N2, 3)).contains(new Effect.Commit(3));
+
+        assertThat(promotes(core, N4)).isFalse();
+    }
+
+    @Test
     void learnerForWhoseRecordThereIsNoRoomBecomesAVoterOnceItsNamedDirectoryAnswers() {
         Membership members = voters(3);
         HardState full = new HardState(

@@ -146,4 +146,15 @@ class StrangerTest {
         assertThat(core.view().binding().handshakes().latest()).hasSizeLessThanOrEqualTo(2 * Membership.MAX_MEMBERS);
         assertThat(core.view().strangerRefusal(sender(N2))).isNull();
     }
+
+    @Test
+    void strangerThatRepeatsItsHandshakeUnderTheNameOfAMemberDoesNotPushOutTheMember() {
+        RaftCore core = member(named(1, 2, 3));
+        Sender stranger = new Sender(N2, Incarnation.of(99));
+
+        core.step(new HandshakeReceived(stranger, boundTo(OTHER, 0)));
+        core.step(new HandshakeReceived(stranger, boundTo(OTHER, 0)));
+
+        assertThat(core.view().strangerRefusal(sender(N2))).isNull();
+    }
 }

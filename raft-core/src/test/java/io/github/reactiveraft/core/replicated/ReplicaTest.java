@@ -3,8 +3,10 @@ package io.github.reactiveraft.core.replicated;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.reactiveraft.api.Change;
+import io.github.reactiveraft.api.Erasure;
 import io.github.reactiveraft.api.model.Ticket;
 import io.github.reactiveraft.core.replicated.Applied.Kind;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -77,6 +79,21 @@ class ReplicaTest {
 
         assertThat(log.command(other, 1, 0, 5)).isEqualTo(Applied.executed(10L, List.of(new Change<>(4, 10L))));
         assertThat(log.command(other + 1, 1, 0, 5)).isEqualTo(Applied.expired());
+    }
+
+    @Test
+    void erasureNamesTheSessionsThatStoreResultsAndWhenTheLastOfThemEnds() {
+        log.command(session, 1, 0, 5);
+        log.now += 100;
+        log.command(log.open(), 1, 0, 5);
+        Instant end = Instant.ofEpochMilli(log.now).plus(Replicas.TIMEOUT);
+        log.now += 100;
+        log.open();
+
+        Erasure erasure = log.replica.addStoredResults(Erasure.of(1, List.of()));
+
+        assertThat(erasure.sessionsWithResults()).isEqualTo(2);
+        assertThat(erasure.resultsExpireAt()).contains(end);
     }
 
     @Test

@@ -11,6 +11,7 @@ import io.github.reactiveraft.api.spi.LogWrite;
 import io.github.reactiveraft.api.spi.NodeTime;
 import io.github.reactiveraft.core.internal.files.ErasableLog;
 import io.github.reactiveraft.core.storage.internal.file.HardStateFile;
+import io.github.reactiveraft.core.storage.internal.file.LastSync;
 import io.github.reactiveraft.core.storage.internal.journal.HostJournal;
 import io.github.reactiveraft.core.storage.internal.journal.JournalAccess;
 import io.github.reactiveraft.core.storage.internal.journal.JournalDirectories;
@@ -77,6 +78,32 @@ class JournaledDirectoryTest implements JournalDirectories, NodeTime {
     void replicaInImportFindsItsJournalAmongTheGroups() throws IOException {
         assertThat(lastIndexIn(copy(replica, root.resolve("import").resolve("main"))))
                 .isEqualTo(lastIndex);
+    }
+
+    @Test
+    void directoryThatIsRecoveredByForceTakesItsEntriesToAnotherHost() throws IOException {
+        Path chosen = copy(replica, groups.resolve("chosen"));
+
+        LostMajority.of(List.of(RaftStorage.in(chosen))).unsafeRecover();
+
+        // The start adds the entry with the new members.
+        assertThat(lastIndexIn(copy(chosen, root.resolve("far").resolve("main"))))
+                .isEqualTo(lastIndex + 1);
+    }
+
+    @Test
+    void startLeavesNoFileOpenEvenIfAJournalIsUnreadable() throws IOException {
+        stopAndCleanUp();
+        String unreadable = "journal-0000000000000001";
+        Files.write(replica.resolve(unreadable), new byte[4096]);
+        OpenFilesDisk disk = new OpenFilesDisk(new SystemDisk(replica, Runnable::run), unreadable);
+        LogStorage started = RaftStorage.on(disk).log();
+
+        assertThat(started.open(GoldenFiles.IDENTITY).lastIndex()).isEqualTo(lastIndex);
+        started.close();
+
+        assertThat(disk.opened).contains(unreadable, LastSync.NAME);
+        assertThat(disk.stillOpen).isEmpty();
     }
 
     @Test

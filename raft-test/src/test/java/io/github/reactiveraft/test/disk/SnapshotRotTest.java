@@ -14,12 +14,15 @@ import io.github.reactiveraft.api.spi.StorageException;
 import io.github.reactiveraft.api.spi.StorageException.Reason;
 import io.github.reactiveraft.api.spi.StorageIdentity;
 import io.github.reactiveraft.core.storage.DiskFile;
+import io.github.reactiveraft.core.storage.internal.file.AtomicFile;
+import io.github.reactiveraft.core.storage.internal.log.Segment;
 import io.github.reactiveraft.test.contract.LogStorageContract;
 import io.github.reactiveraft.test.contract.SnapshotSteps;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -149,6 +152,44 @@ class SnapshotRotTest {
         assertThat(recovered.base()).isEqualTo(EntryId.NONE);
         assertThat(LogStorageContract.all(storage, 20, 3_000))
                 .isEqualTo(run.now().history());
+    }
+
+    /** Only the damaged snapshot tells the last frame from a torn write, and the start puts that snapshot aside. */
+    @Test
+    void damagedEndOfTheLogIsNeverErasedWhereverItsRecoveryIsInterrupted() throws IOException {
+        run.open();
+        run.append(1, 20, 400);
+        run.takeAndAdopt(12, 12);
+        run.append(1, 1, 100);
+        CrashDisk damaged = run.disk().kill();
+        damaged.flip(FIRST, 30, 1);
+        String last = Segment.inOrder(damaged.names("")).stream().reduce("", (earlier, later) -> later);
+        damaged.flip(last, lastNonZero(AtomicFile.read(damaged, last, Integer.MAX_VALUE)), 0x40);
+        ByteBuffer evidence = AtomicFile.read(damaged, last, Integer.MAX_VALUE);
+        CrashDisk whole = damaged.copy();
+        StorageModel.storage(whole).open(StorageModel.IDENTITY);
+
+        for (long cut = 0; cut < whole.operationCount(); cut++) {
+            CrashDisk interrupted = damaged.copy();
+            interrupted.stopAfter(cut);
+            assertThatThrownBy(() -> StorageModel.storage(interrupted).open(StorageModel.IDENTITY))
+                    .isInstanceOf(StorageException.class);
+            CrashDisk left = interrupted.kill();
+
+            assertThat(StorageModel.storage(left).open(StorageModel.IDENTITY).isDoubtful())
+                    .as("cut %d", cut)
+                    .isTrue();
+            assertThat(AtomicFile.read(left, last, Integer.MAX_VALUE))
+                    .as("cut %d", cut)
+                    .isEqualTo(evidence);
+        }
+    }
+
+    private static int lastNonZero(ByteBuffer bytes) {
+        return IntStream.range(0, bytes.limit())
+                .filter(at -> bytes.get(at) != 0)
+                .max()
+                .orElseThrow();
     }
 
     @Test

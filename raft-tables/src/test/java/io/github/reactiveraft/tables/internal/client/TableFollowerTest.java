@@ -87,6 +87,22 @@ class TableFollowerTest {
     }
 
     @Test
+    void followerIsInSyncAtOnceIfOnlyOtherKeysHaveChangedWhileItWaitedForItsLastPage() {
+        Sinks.Empty<Void> answered = Sinks.empty();
+        group.inTurn(
+                BuiltIn.GetRows.class,
+                page(head("h", 1), 1, true),
+                answered.asMono().then(page(head("h", 3), 2, false)));
+        follow();
+        emit(put(2, 50));
+        emit(put(3, 51));
+
+        answered.emitEmpty(FAIL_FAST);
+
+        assertThat(heard).containsExactly("RESET", "1", "2", "SYNCED.");
+    }
+
+    @Test
     void transactionEndsAlsoIfItsLastChangeIsOfAnotherKey() {
         follow();
 

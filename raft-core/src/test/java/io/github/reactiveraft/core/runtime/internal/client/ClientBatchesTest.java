@@ -146,6 +146,20 @@ class ClientBatchesTest extends FrontendFixture {
     }
 
     @Test
+    void repetitionIsRecognisedBesideACommandOfAnotherSessionWithTheSameNumber() {
+        ClientFrontend<Long, Long, Long> frontend = leading();
+
+        for (long session : new long[] {7, 8, 7, 8}) {
+            hear(frontend.submit(new Ticket(session, 1, 0), encoded(session))
+                    .map(result -> result.buffer().getLong()));
+        }
+        lab.commitAll();
+
+        assertThat(lab.logged()).hasSize(3);
+        assertThat(heard).containsExactlyInAnyOrder(70L, 70L, 80L, 80L);
+    }
+
+    @Test
     void repetitionTakesThePlaceOfACommandThatIsWithdrawn() {
         ClientFrontend<Long, Long, Long> frontend = leading();
         Mono<Long> command = Mono.defer(() -> frontend.submit(command(1).ticket(), encoded(1)))
@@ -178,6 +192,37 @@ class ClientBatchesTest extends FrontendFixture {
         lab.commitAll();
 
         assertThat(heard).hasSize(batchCount + 1).containsOnlyOnce(false);
+    }
+
+    @Test
+    void batchesThatAreLeftToGoOneByOneTakeNoRoomFromLaterOnes() {
+        machine = new Adder() {
+            @Override
+            public int commandVersionOf(Long command) {
+                return command == 2 ? 2 : 1;
+            }
+        };
+        ClientFrontend<Long, Long, Long> frontend = leading();
+        for (int i = 0; i < bench.group().limits().pendingCount() / 1_024; i++) {
+            submit(frontend, commands(1_024)).subscribe();
+        }
+
+        hear(submit(frontend, List.of(command(1), command(3))));
+        lab.commitAll();
+
+        assertThat(heard).containsExactly(List.of(10L, 30L));
+    }
+
+    @Test
+    void batchBeyondTheLimitOfBytesIsLeftToGoOneByOne() {
+        ClientFrontend<Long, Long, Long> frontend = leading();
+        BatchItem large = new BatchItem(new Ticket(7, 1, 0), Bytes.of(new byte[1 << 20]));
+        int count = bench.group().limits().pendingBytes() >> 20;
+
+        hear(submit(frontend, Collections.nCopies(count - 1, large)).hasElement());
+        hear(submit(frontend, Collections.nCopies(count + 1, large)).hasElement());
+
+        assertThat(heard).containsExactly(true, false);
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.session.ClientBounds;
 import io.github.reactiveraft.api.spi.PeerException;
 import io.github.reactiveraft.transport.rsocket.Peers;
 import io.github.reactiveraft.transport.rsocket.ScriptedGateway;
@@ -14,6 +15,7 @@ import io.github.reactiveraft.transport.rsocket.internal.tls.DenialLog;
 import io.github.reactiveraft.transport.rsocket.internal.tls.KeySource;
 import io.github.reactiveraft.transport.rsocket.internal.tls.TlsDialer;
 import io.github.reactiveraft.transport.rsocket.internal.tls.TlsReloader;
+import io.github.reactiveraft.transport.rsocket.internal.wire.ClientRequest.Operation;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPromise;
@@ -27,8 +29,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Sinks;
 import reactor.netty.tcp.TcpClient;
 import reactor.test.StepVerifier;
+import reactor.test.scheduler.VirtualTimeScheduler;
 
 /** What becomes of a call whose connection is refused, replaced or closed. */
 class ClientConnectionsTest {
@@ -121,6 +126,45 @@ class ClientConnectionsTest {
         connector.close().block(Peers.SOON);
 
         assertThatThrownBy(() -> connector.connect("main", TextClients.TEXT)).isInstanceOf(RaftException.Closed.class);
+    }
+
+    @Test
+    void clientOfAGroupHasTheLimitsOfItsConnector() {
+        ClientSettings settings =
+                ScriptedMember.seeds(first).with(ClientBounds.defaults().withEntryBytes(4));
+        SharedConnector connector = new SharedConnector(settings, ClientConnections.of(settings, null));
+
+        try {
+            assertThat(failureOf(connector.connect("main", TextClients.TEXT).submit("too long")))
+                    .isInstanceOf(RaftException.Rejected.class);
+        } finally {
+            connector.close().block(Peers.SOON);
+        }
+    }
+
+    @Test
+    void clientThatHasHeardOnlyFromTheLeaderDoesNotWaitBehindStartingClients() {
+        first.refuses(Operation.IDENTITY, "UNAVAILABLE not now");
+        first.reports("1 n1 " + first.endpoint(), "");
+        ClientSettings settings = ScriptedMember.seeds(first);
+        ClusterLinks links = cluster.open(settings);
+        links.reports(first.endpoint(), links.requests(links.binding().pin())).blockFirst(Peers.SOON);
+        links.connections().endTurn(StartQueue.EarlyEnd.REFUSED);
+
+        Sinks.Empty<Void> othersClosed = Sinks.empty();
+        VirtualTimeScheduler stopped = VirtualTimeScheduler.create();
+        for (int i = 0; i < StartQueue.MAX_TURNS; i++) {
+            StartQueue.SHARED
+                    .admission(settings.seeds(), othersClosed.asMono(), Flux.never(), stopped)
+                    .subscribe();
+        }
+
+        try {
+            assertThat(links.connection(second.endpoint()).block(Peers.SOON)).isNotNull();
+        } finally {
+            othersClosed.tryEmitEmpty().orThrow();
+            stopped.dispose();
+        }
     }
 
     /** Hands the attempts to connect to the first member to the script, in place of the network. */
