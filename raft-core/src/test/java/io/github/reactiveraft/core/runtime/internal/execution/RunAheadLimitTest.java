@@ -6,38 +6,23 @@ import io.github.reactiveraft.core.runtime.Bench;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** How many bytes a leader executes ahead of its commits, if a round trip takes 100 ms. */
+/** Whether a leader executes ahead of its commits, if a round trip takes 100 ms. */
 class RunAheadLimitTest {
 
     private final Bench bench = new Bench();
     private final RunAheadLimit limit = new RunAheadLimit(bench.group(), Duration.ofMillis(100)::toNanos);
 
     @Test
-    void promptCommitDoublesTheLimitAndNeverLowersIt() {
-        commit(1_000, 300);
-        assertLimit(2_000);
-
-        commit(10, 100);
-        assertLimit(2_000);
+    void leaderRunsAheadOnlyWhileItsLatestCommitTookAtMostThreeRoundTrips() {
+        assertThat(runsAheadAfterACommitOf(300)).isTrue();
+        assertThat(runsAheadAfterACommitOf(301)).isFalse();
+        assertThat(runsAheadAfterACommitOf(100)).isTrue();
     }
 
-    @Test
-    void slowCommitLowersTheLimitToWhatAPromptOneWouldHaveCarried() {
-        commit(1_000, 100);
-
-        commit(1_000, 600);
-
-        assertLimit(500);
-    }
-
-    private void commit(long bytes, long millis) {
-        RunAheadLimit.Proposed batch = limit.onProposed(limit.onBatchBegun(), bytes);
+    private boolean runsAheadAfterACommitOf(long millis) {
+        RunAheadLimit.Proposed batch = limit.onProposed(limit.onBatchBegun(), 1_000);
         bench.passMillis(millis);
         limit.onApplied(batch);
-    }
-
-    private void assertLimit(long bytes) {
-        assertThat(limit.isDue(bytes - 1, () -> {})).isTrue();
-        assertThat(limit.isDue(bytes, () -> {})).isFalse();
+        return limit.isDue(1, () -> {});
     }
 }
