@@ -81,6 +81,38 @@ class HandoverForSpeedTest {
     }
 
     @Seeds(2)
+    void pauseDoesNotHoldAPreferredMemberThatTurnsSlowAgain(RaftClusters clusters) {
+        RaftCluster<Long, String, Long> cluster = loaded(clusters);
+        var preferred = cluster.leader();
+        prefer(cluster, preferred);
+        cluster.slowDisk(preferred, 300);
+        cluster.advance(Duration.ofSeconds(15));
+        cluster.slowDisk(preferred, 1);
+        cluster.advance(Duration.ofSeconds(55));
+        assertThat(cluster.leader()).isSameAs(preferred);
+
+        cluster.slowDisk(preferred, 300);
+        cluster.advance(Duration.ofSeconds(15));
+
+        assertThat(cluster.leader()).isNotSameAs(preferred);
+    }
+
+    @Seeds(2)
+    void pauseDoesNotHoldAMemberThatWasSlowBeforeItLed(RaftClusters clusters) {
+        RaftCluster<Long, String, Long> cluster = loaded(clusters);
+        var slow = cluster.leader();
+        cluster.slowDisk(slow, 200);
+        cluster.advance(Duration.ofSeconds(20));
+        cluster.drive(slow.raft().orElseThrow().admin().transferLeadership(slow.id()))
+                .block();
+        assertThat(cluster.leader()).isSameAs(slow);
+
+        cluster.advance(Duration.ofSeconds(15));
+
+        assertThat(cluster.leader()).isNotSameAs(slow);
+    }
+
+    @Seeds(2)
     void slowLeaderThatIsCutOffFromOneFollowerGivesWayToTheOther(RaftClusters clusters) {
         RaftCluster<Long, String, Long> cluster = loaded(clusters);
         var slow = cluster.leader();

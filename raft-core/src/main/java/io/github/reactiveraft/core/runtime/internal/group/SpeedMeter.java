@@ -26,6 +26,7 @@ public final class SpeedMeter {
     private final AtomicLong longestWrite = new AtomicLong();
     private final AtomicLong slowestWrite = new AtomicLong();
     private final AtomicLong pauseNanos = new AtomicLong();
+    private final AtomicLong longestPause = new AtomicLong();
     private final AtomicInteger snapshotCount = new AtomicInteger();
 
     /** A few figures for each node that has been a member since this one started. */
@@ -45,10 +46,11 @@ public final class SpeedMeter {
      * @param write the mean time of a write of the log, or that of a hang; unknown if there was none
      * @param writing for how much of each second writes were under way, added up
      * @param pauses for how much of each second the process did nothing
+     * @param longestPause the longest time for which it did nothing
      * @param hasLed whether it has sent requests as the leader of a group
      * @param isExcused whether a snapshot was written or sent meanwhile
      */
-    public record Sample(long write, long writing, long pauses, boolean hasLed, boolean isExcused) {}
+    public record Sample(long write, long writing, long pauses, long longestPause, boolean hasLed, boolean isExcused) {}
 
     private record Write(long endedAt, long nanos) {}
 
@@ -82,6 +84,7 @@ public final class SpeedMeter {
 
     public void paused(long nanos) {
         pauseNanos.addAndGet(nanos);
+        longestPause.accumulateAndGet(nanos, Math::max);
     }
 
     /** A part of a snapshot was written or read. */
@@ -150,6 +153,7 @@ public final class SpeedMeter {
                 longest >= Evidence.HANG_NANOS ? longest : mean,
                 (long) ((double) written / seconds),
                 pauses,
+                longestPause.getAndSet(0),
                 led,
                 hadSnapshot && now - withoutSnapshotAt < LONGEST_EXCUSE.toNanos());
     }

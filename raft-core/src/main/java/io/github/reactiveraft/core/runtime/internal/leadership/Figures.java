@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
  * How fast a member was in one round. Times are nanoseconds, or negative if they were not measured.
  *
  * @param pauses for how much of each second its process did nothing
+ * @param longestPause the longest time for which it did nothing
  * @param write how long a write of its log took
  * @param writing for how much of each second it was writing
  * @param roundTrip how long it waits for a majority to answer
@@ -23,6 +24,7 @@ import java.util.stream.Collectors;
  */
 public record Figures(
         long pauses,
+        long longestPause,
         long write,
         long writing,
         long roundTrip,
@@ -34,8 +36,8 @@ public record Figures(
     /** For a figure that was not measured. */
     public static final long UNKNOWN = -1;
 
-    public static final Figures NONE =
-            new Figures(UNKNOWN, UNKNOWN, UNKNOWN, UNKNOWN, UNKNOWN, false, false, Collections.emptySortedMap());
+    public static final Figures NONE = new Figures(
+            UNKNOWN, UNKNOWN, UNKNOWN, UNKNOWN, UNKNOWN, UNKNOWN, false, false, Collections.emptySortedMap());
 
     /** Only the shortest links are sent, so that a table of many hosts stays small. */
     private static final int MOST_SENT_LINKS = 12;
@@ -51,7 +53,8 @@ public record Figures(
     }
 
     public Figures withoutWrites() {
-        return new Figures(pauses, UNKNOWN, UNKNOWN, roundTrip, bestRoundTrip, hasLed, hasFullLink, links);
+        return new Figures(
+                pauses, longestPause, UNKNOWN, UNKNOWN, roundTrip, bestRoundTrip, hasLed, hasFullLink, links);
     }
 
     /** The worse of each figure, where this is the earlier round. */
@@ -60,6 +63,7 @@ public record Figures(
         later.links.forEach((peer, link) -> all.merge(peer, link, Link::worse));
         return new Figures(
                 Math.max(pauses, later.pauses),
+                Math.max(longestPause, later.longestPause),
                 Math.max(write, later.write),
                 Math.max(writing, later.writing),
                 Math.max(roundTrip, later.roundTrip),
@@ -70,7 +74,7 @@ public record Figures(
     }
 
     public String encode() {
-        return Fields.line(pauses, write, writing, roundTrip, bestRoundTrip, hasLed, hasFullLink)
+        return Fields.line(pauses, write, writing, roundTrip, bestRoundTrip, hasLed, hasFullLink, longestPause)
                 + links.entrySet().stream()
                         .sorted(Map.Entry.comparingByValue(Comparator.comparingLong(Link::roundTrip)))
                         .limit(MOST_SENT_LINKS)
@@ -80,8 +84,17 @@ public record Figures(
 
     /** Throws {@link IllegalArgumentException} if the fields are malformed. */
     public static Figures decode(Fields in) {
+        long pauses = in.number();
+        long write = in.number();
+        long writing = in.number();
+        long roundTrip = in.number();
+        long bestRoundTrip = in.number();
+        boolean hasLed = in.flag();
+        boolean hasFullLink = in.flag();
+        // Members that time no links end here.
+        long longestPause = in.hasMore() ? in.number() : pauses;
         return new Figures(
-                in.number(), in.number(), in.number(), in.number(), in.number(), in.flag(), in.flag(), links(in));
+                pauses, longestPause, write, writing, roundTrip, bestRoundTrip, hasLed, hasFullLink, links(in));
     }
 
     private static SortedMap<NodeId, Link> links(Fields in) {

@@ -1,6 +1,9 @@
 package io.github.reactiveraft.core.runtime.internal.leadership;
 
+import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.api.spi.NodeTime;
+import io.github.reactiveraft.core.runtime.internal.leadership.HandoverRule.Callers;
 import java.time.Duration;
 
 /**
@@ -12,15 +15,27 @@ public final class HandoverPause {
     private static final Duration FIRST = Duration.ofMinutes(2);
 
     private final NodeTime time;
+    private final Succession succession;
     private Penalty last;
+    private boolean isLifted;
 
-    HandoverPause(NodeTime time) {
+    HandoverPause(NodeTime time, Succession succession) {
         this.time = time;
+        this.succession = succession;
         this.last = Penalty.of(FIRST, 0, time.nanos());
     }
 
     public Duration timeLeft() {
-        return last.timeLeft(time.nanos());
+        return isLifted ? Duration.ZERO : last.timeLeft(time.nanos());
+    }
+
+    /**
+     * This member becomes the leader. The pause does not hold it if it was slow before it led, because the load is not
+     * the cause then. Nor does it hold one that has been put on probation meanwhile, which doubles as well.
+     */
+    public void onLeading(NodeId self, Membership members) {
+        isLifted = succession.wouldHandOver(self, members, Callers.ANYWHERE)
+                || succession.probations().hasBegunAfter(self, last.at());
     }
 
     /**
@@ -31,6 +46,7 @@ public final class HandoverPause {
     public int begin(int leastLevel) {
         long now = time.nanos();
         last = Penalty.of(FIRST, Math.max(leastLevel, Math.max(0, last.levelAt(now)) + 1), now);
+        isLifted = false;
         return last.level();
     }
 }

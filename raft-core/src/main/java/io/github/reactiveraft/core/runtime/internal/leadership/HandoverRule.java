@@ -26,6 +26,8 @@ public record HandoverRule(NodeId leader, Set<NodeId> voters, Callers callers) {
     /** A disk that writes for less of each second keeps up with its load. */
     public static final long MOSTLY_WRITING = Duration.ofMillis(800).toNanos();
 
+    private static final double SECOND = 1e9;
+
     /** With this share, a handover costs the callers that are in fact beside the leader at most a fifth more. */
     private static final double SHARE_BESIDE_ANY_LEADER = 0.4;
 
@@ -79,19 +81,32 @@ public record HandoverRule(NodeId leader, Set<NodeId> voters, Callers callers) {
 
     /** @param byteCount what its links would carry beyond their present data, because any link is slow under load */
     private long commitTime(SpeedTable table, NodeId member, long write, long byteCount) {
+        Figures figures = table.of(member);
         long majority = SpeedTable.untilMajority(member, voters, voter -> {
-            long roundTrip = table.roundTrip(member, voter, byteCount);
+            long roundTrip = withoutPause(table.roundTrip(member, voter, byteCount), figures);
             return roundTrip < 0
                     ? UNKNOWN
-                    : roundTrip + Math.max(0, table.of(voter).write()) + wait(table.of(voter));
+                    : roundTrip + untilStored(table.of(voter).write(), table.of(voter)) + wait(table.of(voter));
         });
-        Figures figures = table.of(member);
-        return majority < 0 || !figures.isMeasured() ? UNKNOWN : Math.max(write, majority) + wait(figures);
+        return majority < 0 || !figures.isMeasured()
+                ? UNKNOWN
+                : Math.max(untilStored(write, figures), majority) + wait(figures);
     }
 
-    /** A command that meets a pause waits for half of it on average. */
+    /** A ping's answer may have met a pause, which must not count twice. */
+    private static long withoutPause(long roundTrip, Figures member) {
+        return Math.max(Math.min(roundTrip, member.bestRoundTrip()), roundTrip - Math.max(0, member.longestPause()));
+    }
+
+    /** An entry that finds the disk busy first waits for the write that is under way, on average for half of it. */
+    private static long untilStored(long write, Figures member) {
+        double busy = Math.max(0, Math.min(1, (double) member.writing() / SECOND));
+        return (long) ((double) Math.max(0, write) * (1 + busy / 2));
+    }
+
+    /** A command that meets a pause waits for half of it on average, and many short pauses do not add up. */
     private static long wait(Figures member) {
-        return Math.max(0, member.pauses()) / 2;
+        return Math.max(0, Math.min(member.pauses(), member.longestPause())) / 2;
     }
 
     /** A leader may write in one piece what its followers get in many. The time that each disk is busy shows that. */

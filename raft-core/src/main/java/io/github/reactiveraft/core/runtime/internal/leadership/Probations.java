@@ -77,6 +77,11 @@ public final class Probations {
         return !timeLeft(member).isZero();
     }
 
+    boolean hasBegunAfter(NodeId member, long nanos) {
+        Failure last = failures.get(member);
+        return last != null && last.probation().level() > 0 && last.probation().at() - nanos > 0;
+    }
+
     /** Zero unless the member is on probation. */
     public Duration timeLeft(NodeId member) {
         Failure last = failures.get(member);

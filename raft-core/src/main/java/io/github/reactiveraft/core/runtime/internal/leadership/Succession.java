@@ -93,7 +93,7 @@ public final class Succession {
         return wouldHandOver(member, members, Callers.ANYWHERE) ? Rank.FAR : Rank.FIT;
     }
 
-    private boolean wouldHandOver(NodeId member, Membership members, Callers callers) {
+    boolean wouldHandOver(NodeId member, Membership members, Callers callers) {
         SpeedTable worst = speeds().worst();
         return policy.handsOverWhenSlow()
                 && !worst.rows().isEmpty()
@@ -129,7 +129,7 @@ public final class Succession {
 
     /** For one group. Its clock goes on while that group is idle. */
     public HandoverPause newPause() {
-        return new HandoverPause(time);
+        return new HandoverPause(time, this);
     }
 
     public LeaderPolicy policy() {

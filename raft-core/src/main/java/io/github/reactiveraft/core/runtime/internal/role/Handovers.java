@@ -86,6 +86,10 @@ public final class Handovers {
         }
     }
 
+    void onLeading(RaftView view) {
+        pause.onLeading(view.self(), view.membership());
+    }
+
     boolean isPausing() {
         return !pause.timeLeft().isZero();
     }

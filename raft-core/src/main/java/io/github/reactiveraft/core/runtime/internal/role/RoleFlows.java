@@ -136,6 +136,7 @@ public final class RoleFlows {
             wasAsked = false;
         } else if (view.role() == Role.LEADER) {
             electionTimer.onLeading(view.term());
+            handovers.onLeading(view);
             handovers.formerLeader().takeLost().ifPresent(succession.probations()::onLost);
         } else if (view.isHandover()) {
             handovers.formerLeader().onResigning();

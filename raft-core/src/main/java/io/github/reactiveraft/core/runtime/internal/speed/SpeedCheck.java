@@ -123,9 +123,10 @@ public final class SpeedCheck {
         NodeId leader = view.leader();
         boolean hasFullLink = leader != null && group.speed().takeLinkWasFull(leader);
         return sample.isExcused()
-                ? new Figures(UNKNOWN, UNKNOWN, UNKNOWN, UNKNOWN, UNKNOWN, false, false, links)
+                ? new Figures(UNKNOWN, UNKNOWN, UNKNOWN, UNKNOWN, UNKNOWN, UNKNOWN, false, false, links)
                 : new Figures(
                         sample.pauses(),
+                        sample.longestPause(),
                         sample.write(),
                         sample.writing(),
                         roundTrip,

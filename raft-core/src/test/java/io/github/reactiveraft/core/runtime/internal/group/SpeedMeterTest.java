@@ -21,8 +21,8 @@ class SpeedMeterTest {
         meter.wrote(0);
         meter.paused(600);
 
-        assertThat(meter.take()).isEqualTo(new SpeedMeter.Sample(100_000_000, 100_000_000, 300, false, false));
-        assertThat(meter.take()).isEqualTo(new SpeedMeter.Sample(Figures.UNKNOWN, 0, 0, false, false));
+        assertThat(meter.take()).isEqualTo(new SpeedMeter.Sample(100_000_000, 100_000_000, 300, 600, false, false));
+        assertThat(meter.take()).isEqualTo(new SpeedMeter.Sample(Figures.UNKNOWN, 0, 0, 0, false, false));
     }
 
     @Test

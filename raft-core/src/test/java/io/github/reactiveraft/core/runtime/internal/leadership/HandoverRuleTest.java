@@ -24,8 +24,8 @@ class HandoverRuleTest {
         return Stream.of(
                 arguments("all are fast", three(), ANYWHERE, ""),
                 arguments("a slow disk", three().write(1, 200), WITH_LEADER, "n2 n3"),
-                arguments("a disk at the floor", three().write(1, 50), ANYWHERE, ""),
-                arguments("a disk above the floor", three().write(1, 51), ANYWHERE, "n2 n3"),
+                arguments("a disk at the floor", three().write(1, 50, 0), ANYWHERE, ""),
+                arguments("a disk above the floor", three().write(1, 51, 0), ANYWHERE, "n2 n3"),
                 arguments("two of three disks", three().write(1, 200).write(2, 200), ANYWHERE, ""),
                 arguments("two of five disks", five().write(1, 200).write(2, 200), ANYWHERE, "n3 n4 n5"),
                 arguments("a follower's disk", three().write(2, 200), ANYWHERE, ""),
@@ -42,6 +42,15 @@ class HandoverRuleTest {
                         ANYWHERE,
                         "n2 n3"),
                 arguments("pauses", three().pauses(1, 300), WITH_LEADER, "n2 n3"),
+                arguments("a long pause", three().allLinks(70).pauses(1, 1, 300), ANYWHERE, "n2 n3"),
+                arguments("short pauses", three().allLinks(70).pauses(1, 3, 100), ANYWHERE, ""),
+                arguments(
+                        "a pause that has delayed the pings",
+                        three().allLinks(70).links(1, 170).wasNear(1, 70).pauses(1, 3, 100),
+                        ANYWHERE,
+                        ""),
+                arguments("a disk that is seldom busy", three().allLinks(40).write(1, 100, 100), ANYWHERE, ""),
+                arguments("a disk that is always busy", three().allLinks(40).write(1, 100, 1000), ANYWHERE, "n2 n3"),
                 arguments("all pause", three().pauses(1, 400).pauses(2, 300).pauses(3, 300), ANYWHERE, ""),
                 arguments("cut off from n3", three().write(1, 200).cut(1, 3), ANYWHERE, "n2 n3"),
                 arguments("n3 is down", three().write(1, 200).cut(1, 3).cut(2, 3), ANYWHERE, ""));
@@ -50,8 +59,8 @@ class HandoverRuleTest {
     static Stream<Arguments> links() {
         return Stream.of(
                 arguments("a disk that the way hides", three().allLinks(140).write(1, 130), ANYWHERE, ""),
-                arguments("a disk that outweighs the way", three().allLinks(140).write(1, 400), ANYWHERE, "n2 n3"),
-                arguments("but not the callers' way too", three().allLinks(140).write(1, 400), WITH_LEADER, ""),
+                arguments("a disk that outweighs the way", three().allLinks(140).write(1, 300), ANYWHERE, "n2 n3"),
+                arguments("but not the callers' way too", three().allLinks(140).write(1, 300), WITH_LEADER, ""),
                 arguments("a disk that outweighs both", three().allLinks(140).write(1, 600), WITH_LEADER, "n2 n3"),
                 arguments("far, and elected", three().links(1, 160), ANYWHERE, "n2 n3"),
                 arguments("far, and chosen", three().links(1, 160), NEAR_LEADER, ""),
@@ -89,13 +98,13 @@ class HandoverRuleTest {
         Tables speeds = three().link(1, 2, 10)
                 .write(2, 300)
                 .link(1, 3, 100)
-                .write(3, 20)
+                .write(3, 20, 0)
                 .pauses(1, 40);
         HandoverRule rule = new HandoverRule(id(1), speeds.members(), ANYWHERE);
 
-        assertThat(rule.judge(speeds.table(), speeds.table(), 0).own()).isEqualTo(nanos(100 + 20 + 20));
+        assertThat(rule.judge(speeds.table(), speeds.table(), 0).own()).isEqualTo(nanos(100 - 40 + 20 + 20));
         assertThat(rule.judge(speeds.write(1, 200).table(), speeds.table(), 0).own())
-                .isEqualTo(nanos(200 + 20));
+                .isEqualTo(nanos(100 + 200 + 20));
     }
 
     @Test

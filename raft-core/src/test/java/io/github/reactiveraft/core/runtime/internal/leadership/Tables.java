@@ -17,6 +17,7 @@ public final class Tables {
     private final Map<NodeId, Long> writes = new TreeMap<>();
     private final Map<NodeId, Long> writing = new TreeMap<>();
     private final Map<NodeId, Long> pauses = new TreeMap<>();
+    private final Map<NodeId, Long> longestPause = new TreeMap<>();
     private final Map<NodeId, Long> best = new TreeMap<>();
     private final Map<NodeId, SortedMap<NodeId, Link>> links = new TreeMap<>();
     private boolean hasFullLink;
@@ -50,13 +51,23 @@ public final class Tables {
     }
 
     public Tables pauses(int member, long millis) {
-        pauses.put(id(member), nanos(millis));
+        return pauses(member, 1, millis);
+    }
+
+    /** It has so many pauses of this length in each second. */
+    public Tables pauses(int member, int count, long millis) {
+        pauses.put(id(member), nanos(count * millis));
+        longestPause.put(id(member), nanos(millis));
         return this;
     }
 
     /** Its round trips were once as short as this. */
     public Tables wasNear(int member) {
-        best.put(id(member), nanos(1));
+        return wasNear(member, 1);
+    }
+
+    public Tables wasNear(int member, long millis) {
+        best.put(id(member), nanos(millis));
         return this;
     }
 
@@ -115,6 +126,7 @@ public final class Tables {
                     member,
                     new Figures(
                             pauses.getOrDefault(member, 0L),
+                            longestPause.getOrDefault(member, 0L),
                             writes.getOrDefault(member, nanos(1)),
                             writing.getOrDefault(member, nanos(10)),
                             roundTrip,

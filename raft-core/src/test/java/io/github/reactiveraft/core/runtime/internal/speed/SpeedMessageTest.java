@@ -45,12 +45,12 @@ class SpeedMessageTest {
         Figures figures = new Tables(2).table().of(id(2));
 
         assertThat(SpeedMessage.answer(figures, known.probations()).lines())
-                .containsExactly("0 1000000 10000000 1000000 1000000 false false n1 1000 0 -1");
+                .containsExactly("0 1000000 10000000 1000000 1000000 false false 0 n1 1000 0 -1");
     }
 
     @Test
     void answerOfTheLastReleaseHasNoLinks() {
         assertThat(Figures.decode(new SpeedMessage(List.of("0 1 2 3 4 true false")).first()))
-                .isEqualTo(new Figures(0, 1, 2, 3, 4, true, false, new TreeMap<>()));
+                .isEqualTo(new Figures(0, 0, 1, 2, 3, 4, true, false, new TreeMap<>()));
     }
 }
