@@ -4,7 +4,10 @@ import io.github.reactiveraft.api.RaftException.OutcomeUnknown;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import org.reactivestreams.Publisher;
+import reactor.core.Disposable;
+import reactor.core.Disposables;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
@@ -179,7 +182,21 @@ public interface RaftClient<C, Q, R> {
         return new DeprecatedAdminCalls(this);
     }
 
-    /** Closes the client and releases what it holds. Further calls complete together with the first one. */
+    /**
+     * Lets some work end before this client closes. The workers of durable consumers use this to hand over, so a
+     * wrapper of a client should forward it. The default does nothing.
+     *
+     * @param lastStep is called when {@link #close} begins, which then waits for it for at most 8 s
+     * @return removes the step
+     */
+    default Disposable delayCloseFor(Supplier<Mono<Void>> lastStep) {
+        return Disposables.disposed();
+    }
+
+    /**
+     * Closes the client and releases what it holds. Further calls complete together with the first one. It first waits
+     * for at most 8 s until the workers of durable consumers have handed over.
+     */
     Mono<Void> close();
 
     /**

@@ -17,6 +17,8 @@ import io.github.reactiveraft.api.ReadMode;
 import io.github.reactiveraft.api.WatchPosition;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.function.Supplier;
+import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
@@ -84,6 +86,11 @@ final class TimeDrivingClient<C, Q, R> implements RaftClient<C, Q, R> {
     @Override
     public RaftAdmin admin() {
         return new DrivenAdmin();
+    }
+
+    @Override
+    public Disposable delayCloseFor(Supplier<Mono<Void>> lastStep) {
+        return client.delayCloseFor(lastStep);
     }
 
     @Override

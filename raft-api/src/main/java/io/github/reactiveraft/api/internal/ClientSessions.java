@@ -31,6 +31,11 @@ public final class ClientSessions {
         return choose() != null;
     }
 
+    /** Whether a session is open, and no command is under way. */
+    public synchronized boolean areIdle() {
+        return !all.isEmpty() && all.stream().allMatch(OpenSession::isIdle);
+    }
+
     /** The session that was chosen last, which may not take commands any more. */
     @Nullable
     OpenSession current() {

@@ -16,6 +16,7 @@ public final class HeldTicket {
 
     private boolean isWaiting;
     private boolean isReleased;
+    private volatile boolean needsOwnSession;
 
     private record Taken(ClientSessions sessions, OpenSession session, Ticket ticket) {}
 
@@ -76,6 +77,20 @@ public final class HeldTicket {
     public synchronized void release() {
         isReleased = true;
         giveBack();
+    }
+
+    /** Called before the first attempt of a command that is marked by {@link OwnSession}. */
+    public void useOwnSession() {
+        needsOwnSession = true;
+    }
+
+    public boolean needsOwnSession() {
+        return needsOwnSession;
+    }
+
+    /** Whether it has a ticket of these sessions, which it must keep. */
+    public synchronized boolean isOf(ClientSessions sessions) {
+        return taken != null && taken.sessions() == sessions;
     }
 
     private void giveBack() {

@@ -36,6 +36,11 @@ final class OpenSession {
         return !isOver && !(isFull() && waitingCount > 0);
     }
 
+    /** Whether no ticket is needed any more. */
+    synchronized boolean isIdle() {
+        return oldest > lastSequence;
+    }
+
     private boolean isFull() {
         return lastSequence - oldest >= window;
     }

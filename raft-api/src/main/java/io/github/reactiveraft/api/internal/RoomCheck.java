@@ -25,4 +25,7 @@ public interface RoomCheck {
     void requireRoomForCommand(byte[] start, int length);
 
     default void requireRoomForQuery(int length) {}
+
+    /** Tells the size beyond which a result or an answer does not reach a client in another process. */
+    default void limitResults(int byteCount) {}
 }

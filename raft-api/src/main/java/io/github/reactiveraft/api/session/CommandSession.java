@@ -5,6 +5,7 @@ import io.github.reactiveraft.api.RaftException.OutcomeUnknown;
 import io.github.reactiveraft.api.RaftException.SessionExpired;
 import io.github.reactiveraft.api.internal.ClientSessions;
 import io.github.reactiveraft.api.internal.HeldTicket;
+import io.github.reactiveraft.api.internal.OwnSession;
 import io.github.reactiveraft.api.internal.RefusalListener;
 import io.github.reactiveraft.api.internal.Tuning;
 import io.github.reactiveraft.api.internal.compat.LegacyOverload;
@@ -30,10 +31,10 @@ import reactor.core.scheduler.Scheduler;
  */
 public final class CommandSession {
 
-    private final ClientSessions sessions;
+    private final Sessions ordinary;
 
-    /** Emits when a session takes commands; those that wait at the same time share one opening. */
-    private final Mono<Boolean> opened;
+    /** For the commands that are marked by {@link OwnSession}. */
+    private final Sessions ofWorkers;
 
     private final Retries retries;
     private final Duration timeout;
@@ -56,12 +57,31 @@ public final class CommandSession {
         this.retries = new Retries(pauses, timeout, () -> timers.now(TimeUnit.NANOSECONDS), CommandSession::mayPass);
         this.timeout = timeout;
         this.timers = timers;
-        this.sessions = new ClientSessions(Tuning.of(timers));
-        Mono<Boolean> another = opening.doOnNext(sessions::onOpened)
-                .map(id -> true)
-                .onErrorMap(OutcomeUnknown.class, CommandSession::notOpened);
-        this.opened = Mono.defer(() -> sessions.takeCommands() ? Mono.just(true) : another)
-                .cacheInvalidateIf(any -> true);
+        this.ordinary = Sessions.openedBy(opening, timers);
+        this.ofWorkers = Sessions.openedBy(opening, timers);
+    }
+
+    /** @param opened emits when a session takes commands; those that wait at the same time share one opening */
+    private record Sessions(ClientSessions open, Mono<Boolean> opened) {
+
+        static Sessions openedBy(Mono<Long> opening, Scheduler timers) {
+            ClientSessions open = new ClientSessions(Tuning.of(timers));
+            Mono<Boolean> another = opening.doOnNext(open::onOpened)
+                    .map(id -> true)
+                    .onErrorMap(OutcomeUnknown.class, CommandSession::notOpened);
+            return new Sessions(
+                    open,
+                    Mono.defer(() -> open.takeCommands() ? Mono.just(true) : another)
+                            .cacheInvalidateIf(any -> true));
+        }
+    }
+
+    /** A worker may have the ordinary session while nobody else uses that, which saves opening another. */
+    private Sessions sessionsOf(HeldTicket held) {
+        if (!held.needsOwnSession() || held.isOf(ordinary.open())) {
+            return ordinary;
+        }
+        return held.isOf(ofWorkers.open()) || !ordinary.open().areIdle() ? ofWorkers : ordinary;
     }
 
     /** What comes first is a session; if that fails, nothing was done, whatever became of the session. */
@@ -95,7 +115,7 @@ public final class CommandSession {
     private <R> Mono<R> send(HeldTicket held, Attempt<R> attempt, Supplier<Duration> left, boolean mayBeginAnew) {
         Ticket ticket = ticketOf(held);
         return ticket == null
-                ? opened.flatMap(any -> send(held, attempt, left, mayBeginAnew))
+                ? sessionsOf(held).opened().flatMap(any -> send(held, attempt, left, mayBeginAnew))
                 : tried(attempt, ticket)
                         .onErrorResume(failure -> after(failure, held, ticket, attempt, left, mayBeginAnew));
     }
@@ -103,7 +123,7 @@ public final class CommandSession {
     /** Null if a session has to be opened first. After a failed attempt with the ticket, call {@link #after}. */
     @Nullable
     Ticket ticketOf(HeldTicket held) {
-        return held.forAttemptIn(sessions);
+        return held.forAttemptIn(sessionsOf(held).open());
     }
 
     /** Continues a command after a failed attempt, if no earlier one had an unknown outcome. */

@@ -9,6 +9,7 @@ import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.ReadMode;
 import io.github.reactiveraft.api.WatchPosition;
+import io.github.reactiveraft.api.internal.CloseHooks;
 import io.github.reactiveraft.api.internal.FailureReason;
 import io.github.reactiveraft.api.internal.Limit;
 import io.github.reactiveraft.api.internal.Tuning;
@@ -18,8 +19,10 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
+import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
@@ -49,6 +52,7 @@ public final class GatewayClient<C, Q, R> implements RaftClient<C, Q, R> {
     private final Sinks.Empty<Void> closing = Sinks.empty();
     private final Mono<Void> closed = closing.asMono().then(Mono.error(GatewayClient::closedError));
     private final RaftAdmin admin;
+    private final CloseHooks closeHooks;
     private final Mono<Void> close;
     private volatile @Nullable Attachment<C> latest;
     private volatile boolean isClosed;
@@ -107,7 +111,8 @@ public final class GatewayClient<C, Q, R> implements RaftClient<C, Q, R> {
                 GatewayClient::mayPass);
         this.calls = new RemoteCalls<>(codecs, this::attachment, binding, retries, bounds, budget);
         this.admin = new GatewayAdmin(this::attachment, retries, closed);
-        this.close = Mono.defer(() -> closeAll(ways)).cache();
+        this.closeHooks = new CloseHooks(timers);
+        this.close = closeHooks.before(Mono.defer(() -> closeAll(ways))).cache();
     }
 
     private Attachment<C> attachment() {
@@ -259,6 +264,17 @@ public final class GatewayClient<C, Q, R> implements RaftClient<C, Q, R> {
      * Requests under way fail with {@link RaftException.Closed}, or {@link RaftException.OutcomeUnknown} for a command
      * that was sent.
      */
+    /** For the client of hosts that closes this one. */
+    @SuppressWarnings("exports")
+    public CloseHooks closeHooks() {
+        return closeHooks;
+    }
+
+    @Override
+    public Disposable delayCloseFor(Supplier<Mono<Void>> lastStep) {
+        return closeHooks.add(lastStep);
+    }
+
     @Override
     public Mono<Void> close() {
         return UserCodeGuard.around(close);

@@ -2,6 +2,7 @@ package io.github.reactiveraft.api.session;
 
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.internal.HeldTicket;
+import io.github.reactiveraft.api.internal.OwnSession;
 import io.github.reactiveraft.api.internal.RetryScope;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -180,6 +181,9 @@ public final class Submission<R> {
         }
 
         private void begin(Submission<R> submission, Context context) {
+            if (OwnSession.isMarked(context)) {
+                submission.ticket.useOwnSession();
+            }
             try {
                 attempt.accept(submission, new AttemptSubscriber<>(submission, context));
             } catch (RuntimeException | Error cause) {

@@ -18,6 +18,7 @@ import io.github.reactiveraft.api.ReadMode;
 import io.github.reactiveraft.api.RoleChange;
 import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.api.WatchPosition;
+import io.github.reactiveraft.api.internal.CloseHooks;
 import io.github.reactiveraft.api.model.Recovered;
 import io.github.reactiveraft.api.session.CommandWindow;
 import io.github.reactiveraft.api.session.SubscriberHooks;
@@ -57,6 +58,7 @@ public final class RunningNode<C, Q, R> implements RaftNode<C, Q, R> {
     private final NodeRuntime<C, Q, R> runtime;
     private final ClientFrontend<C, Q, R> frontend;
     private final FailingTasks failing;
+    private final CloseHooks closeHooks;
 
     /** Builds a node from what its storage held; nothing runs yet. Blocks, because it reads the cluster id. */
     public RunningNode(NodeParts parts, Recovered recovered, StateMachine<C, Q, R> machine) {
@@ -86,6 +88,7 @@ public final class RunningNode<C, Q, R> implements RaftNode<C, Q, R> {
         group = parts.settings().group();
         codecs = machine;
         failing = context.failing();
+        closeHooks = new CloseHooks(context.loop());
         host = new NodeHost<>(parts, recovered, binding, machine, context, leaders, LoggerFactory.getILoggerFactory());
         runtime = host.group();
         frontend = runtime.frontend();
@@ -242,7 +245,12 @@ public final class RunningNode<C, Q, R> implements RaftNode<C, Q, R> {
     }
 
     @Override
+    public Disposable delayCloseFor(Supplier<Mono<Void>> lastStep) {
+        return closeHooks.add(lastStep);
+    }
+
+    @Override
     public Mono<Void> close() {
-        return UserCodeGuard.around(runtime.close());
+        return UserCodeGuard.around(closeHooks.before(runtime.close()));
     }
 }

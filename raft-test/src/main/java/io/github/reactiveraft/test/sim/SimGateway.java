@@ -17,6 +17,7 @@ import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.ReadMode;
 import io.github.reactiveraft.api.ReadToken;
 import io.github.reactiveraft.api.WatchPosition;
+import io.github.reactiveraft.api.internal.OwnSession;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.Ticket;
 import io.github.reactiveraft.api.session.ClientBounds;
@@ -100,9 +101,10 @@ final class SimGateway implements ClientGateway, MemberReport.Source {
     @Override
     public Mono<Bytes> submit(@Nullable Ticket ticket, Bytes command) {
         String what = "submit " + ticket + " " + Fingerprint.of(command.buffer());
-        return afterWatches(Mono.defer(() -> {
-            SimBatch batch =
-                    ticket == null ? null : batchFor(commands, ticket.sequence(), all -> execute(what, command, all));
+        return afterWatches(Mono.deferContextual(context -> {
+            SimBatch batch = ticket == null || OwnSession.isMarked(context)
+                    ? null
+                    : batchFor(commands, ticket.sequence(), all -> execute(what, command, all));
             if (batch == null) {
                 return execute(what, command, gateway -> gateway.submit(ticket, command));
             }

@@ -10,15 +10,19 @@ import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.ReadMode;
 import io.github.reactiveraft.api.WatchPosition;
+import io.github.reactiveraft.api.internal.CloseHooks;
 import io.github.reactiveraft.api.session.CommandWindow;
 import io.github.reactiveraft.api.session.NamedCodec;
 import io.github.reactiveraft.api.session.PayloadCodec;
+import io.github.reactiveraft.api.session.SharedSchedulers;
 import io.github.reactiveraft.api.session.TakeUntil;
 import io.github.reactiveraft.api.session.UserCodeGuard;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.reactivestreams.Publisher;
+import reactor.core.Disposable;
+import reactor.core.Disposables;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
@@ -36,6 +40,7 @@ final class BorrowedClient<C, Q, R> implements RaftClient<C, Q, R> {
     private final Codecs<C, Q, R> callers;
     private final Sinks.Empty<Void> closing = Sinks.empty();
     private final AtomicBoolean isClosed = new AtomicBoolean();
+    private final CloseHooks closeHooks = new CloseHooks(SharedSchedulers.timers());
 
     BorrowedClient(
             RaftClient<Object, Object, Object> owner, Codecs<Object, Object, Object> owners, Codecs<C, Q, R> callers) {
@@ -152,12 +157,17 @@ final class BorrowedClient<C, Q, R> implements RaftClient<C, Q, R> {
     }
 
     @Override
+    public Disposable delayCloseFor(Supplier<Mono<Void>> lastStep) {
+        return Disposables.composite(closeHooks.add(lastStep), owner.delayCloseFor(lastStep));
+    }
+
+    @Override
     public Mono<Void> close() {
-        return Mono.fromRunnable(() -> {
+        return closeHooks.before(Mono.fromRunnable(() -> {
             if (!isClosed.getAndSet(true)) {
                 closing.emitEmpty(Sinks.EmitFailureHandler.FAIL_FAST);
             }
-        });
+        }));
     }
 
     private static RaftException closed() {

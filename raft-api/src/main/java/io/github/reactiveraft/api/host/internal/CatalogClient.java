@@ -15,7 +15,9 @@ import io.github.reactiveraft.api.host.HostAdmin;
 import io.github.reactiveraft.api.host.HostClient;
 import io.github.reactiveraft.api.host.HostStatus;
 import io.github.reactiveraft.api.host.Placement;
+import io.github.reactiveraft.api.internal.CloseHooks;
 import io.github.reactiveraft.api.internal.FailureReason;
+import io.github.reactiveraft.api.session.GatewayClient;
 import io.github.reactiveraft.api.session.UnfinishedChange;
 import io.github.reactiveraft.api.session.UserCodeGuard;
 import io.github.reactiveraft.api.spi.GroupConnector;
@@ -31,6 +33,7 @@ public final class CatalogClient implements HostClient, HostAdmin {
     private final Mono<RaftClient<String, String, String>> client;
     private final CatalogCalls catalog;
     private final GroupChanges groups;
+    private final CloseHooks closeHooks;
 
     /** Connects at once, and so keeps to the cluster that it finds now. */
     public CatalogClient(GroupConnector connector) {
@@ -40,6 +43,7 @@ public final class CatalogClient implements HostClient, HostAdmin {
     private CatalogClient(GroupConnector connector, Mono<RaftClient<String, String, String>> client) {
         this.connector = connector;
         this.client = client;
+        this.closeHooks = new CloseHooks(connector.timers());
         this.catalog = new CatalogCalls(client, connector.timers());
         this.groups = new GroupChanges(catalog, connector.timers());
     }
@@ -56,7 +60,11 @@ public final class CatalogClient implements HostClient, HostAdmin {
 
     @Override
     public <C, Q, R> RaftClient<C, Q, R> group(String name, Codecs<C, Q, R> codecs) {
-        return connector.connect(name, codecs);
+        RaftClient<C, Q, R> group = connector.connect(name, codecs);
+        if (group instanceof GatewayClient<C, Q, R> gateway) {
+            gateway.closeHooks().belongTo(closeHooks);
+        }
+        return group;
     }
 
     @Override
@@ -66,7 +74,12 @@ public final class CatalogClient implements HostClient, HostAdmin {
 
     @Override
     public Mono<Void> close() {
-        return UserCodeGuard.around(connector.close());
+        return afterHandOvers(Mono.defer(connector::close));
+    }
+
+    /** Closes something when the workers of all groups have handed over. */
+    public Mono<Void> afterHandOvers(Mono<Void> close) {
+        return UserCodeGuard.around(closeHooks.before(close));
     }
 
     @Override

@@ -8,7 +8,6 @@ import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.api.Role;
 import io.github.reactiveraft.api.host.HostAdmin;
-import io.github.reactiveraft.api.host.HostClient;
 import io.github.reactiveraft.api.host.LocalReplica;
 import io.github.reactiveraft.api.host.Placement;
 import io.github.reactiveraft.api.host.RaftHost;
@@ -64,7 +63,7 @@ public final class HostRuntime implements RaftHost {
     private final HostReadiness readiness;
     private final HostProblems problems;
     private final SyncSchedule schedule;
-    private final HostClient client;
+    private final CatalogClient client;
     private final Succession succession;
     private final Sinks.Many<ClusterView> views = Sinks.many().replay().latest();
     private final Disposable.Swap subscription = Disposables.swap();
@@ -336,6 +335,6 @@ public final class HostRuntime implements RaftHost {
 
     @Override
     public Mono<Void> close() {
-        return node.close();
+        return client.afterHandOvers(node.close());
     }
 }

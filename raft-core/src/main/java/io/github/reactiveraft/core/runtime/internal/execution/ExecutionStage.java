@@ -3,6 +3,7 @@ package io.github.reactiveraft.core.runtime.internal.execution;
 import io.github.reactiveraft.api.LeaderExecution;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.Role;
+import io.github.reactiveraft.api.internal.RoomCheck;
 import io.github.reactiveraft.api.model.EntryType;
 import io.github.reactiveraft.api.model.Proposal;
 import io.github.reactiveraft.core.replicated.Applied;
@@ -17,6 +18,7 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -36,6 +38,9 @@ import reactor.core.publisher.Mono;
  */
 public final class ExecutionStage<R> implements ProposalQueue.Stage {
 
+    /** So many urgent commands may pass the others at a time. Then one of those is executed before any more do. */
+    private static final int MAX_PASSING_COUNT = 16;
+
     private final GroupContext group;
     private final RaftLoop loop;
     private final Replica<?, R> replica;
@@ -53,6 +58,9 @@ public final class ExecutionStage<R> implements ProposalQueue.Stage {
     private LeaderExecution.@Nullable Batch draft;
 
     private long appliedTerm;
+
+    /** How many of the waiting commands nothing may pass. */
+    private int protectedCount;
 
     /** The entry at one position of a request. */
     private record Waiting<R>(PendingEntries<R> request, int position, Proposal asked) {}
@@ -79,6 +87,7 @@ public final class ExecutionStage<R> implements ProposalQueue.Stage {
         this.queue = queue;
         if (replica.execution().isPresent()) {
             queue.passThrough(this);
+            RoomCheck.of(replica.execution().get()).limitResults(group.limits().entryBytes());
         }
     }
 
@@ -118,15 +127,34 @@ public final class ExecutionStage<R> implements ProposalQueue.Stage {
         if (!hasWork()) {
             return null;
         }
-        if (waiting.isEmpty()) {
-            queue.take(batchBytes()).forEach(this::addWaiting);
+        boolean hasLeftOver = !waiting.isEmpty();
+        if (!hasLeftOver) {
+            queue.take(batchBytes()).forEach(request -> addTo(waiting, request));
         }
         if (loop.view().role() != Role.LEADER
                 || replica.commandVersion() < replica.execution().orElseThrow().commandVersion()) {
             offerUnchanged();
             return null;
         }
+        if (protectedCount == 0 && (hasLeftOver || !queue.isEmpty())) {
+            letUrgentPass();
+        }
         return waiting.isEmpty() ? null : execute();
+    }
+
+    /** No batch is running, so they pass only commands that have not been executed (ADR 0086). */
+    private void letUrgentPass() {
+        Deque<Waiting<R>> urgent = new ArrayDeque<>();
+        for (Iterator<Waiting<R>> all = waiting.iterator(); all.hasNext() && urgent.size() < MAX_PASSING_COUNT; ) {
+            Waiting<R> next = all.next();
+            if (queue.isUrgent(next.request())) {
+                all.remove();
+                urgent.add(next);
+            }
+        }
+        queue.takeUrgent(MAX_PASSING_COUNT - urgent.size()).forEach(request -> addTo(urgent, request));
+        protectedCount = urgent.isEmpty() ? 0 : urgent.size() + 1;
+        urgent.descendingIterator().forEachRemaining(waiting::addFirst);
     }
 
     /** On a slow disk no batch runs ahead, so each has to fill a write. */
@@ -136,11 +164,11 @@ public final class ExecutionStage<R> implements ProposalQueue.Stage {
                 group.limits().batchBytes(), Math.min(ofDisk, group.limits().windowBytes()));
     }
 
-    private void addWaiting(PendingEntries<R> request) {
+    private void addTo(Deque<Waiting<R>> commands, PendingEntries<R> request) {
         List<Proposal> asked = new ArrayList<>(request.count());
         request.addTo(asked);
         for (int position = 0; position < asked.size(); position++) {
-            waiting.add(new Waiting<>(request, position, asked.get(position)));
+            commands.add(new Waiting<>(request, position, asked.get(position)));
         }
     }
 
@@ -207,6 +235,7 @@ public final class ExecutionStage<R> implements ProposalQueue.Stage {
         // None are left if the node has stopped meanwhile.
         for (int i = 0; i < result.executed().size() && !waiting.isEmpty(); i++) {
             Waiting<R> next = waiting.remove();
+            protectedCount = Math.max(0, protectedCount - 1);
             ExecutionBatch.Executed executed = result.executed().get(i);
             if (executed.rejection() != null) {
                 next.request().failed(next.position(), executed.rejection());

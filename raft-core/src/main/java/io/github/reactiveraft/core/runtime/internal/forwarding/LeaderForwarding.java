@@ -4,6 +4,7 @@ import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftStatus;
 import io.github.reactiveraft.api.RaftTiming;
+import io.github.reactiveraft.api.internal.OwnSession;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.RaftRequest;
 import io.github.reactiveraft.api.model.RaftRequest.Forward;
@@ -80,9 +81,10 @@ public final class LeaderForwarding {
         }
         return Mono.using(
                 () -> urgent.enter(ticket, payload),
-                isUrgent -> isUrgent && (ticket.lag() == 0 || window.isFull())
-                        ? sendAtOnce(leader, ticket, payload, claim)
-                        : window.submit(leader, ticket, payload, claim),
+                isUrgent -> Mono.deferContextual(
+                        context -> OwnSession.isMarked(context) || (isUrgent && (ticket.lag() == 0 || window.isFull()))
+                                ? sendAtOnce(leader, ticket, payload, claim)
+                                : window.submit(leader, ticket, payload, claim)),
                 isUrgent -> urgent.leave(ticket.session()));
     }
 

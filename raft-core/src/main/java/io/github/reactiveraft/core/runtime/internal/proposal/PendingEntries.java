@@ -24,6 +24,10 @@ public abstract class PendingEntries<R> implements Disposable {
     @Nullable
     Supplier<RaftException> refusal;
 
+    /** Null until the {@link ProposalQueue} has had a reason to find that out. */
+    @Nullable
+    Boolean isUrgent;
+
     public abstract int count();
 
     public abstract int byteCount();

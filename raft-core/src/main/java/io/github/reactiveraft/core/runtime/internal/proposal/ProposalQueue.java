@@ -4,6 +4,7 @@ import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftLimits;
 import io.github.reactiveraft.api.model.Bytes;
+import io.github.reactiveraft.api.model.EntryType;
 import io.github.reactiveraft.api.model.Proposal;
 import io.github.reactiveraft.core.protocol.Effect.Accepted;
 import io.github.reactiveraft.core.protocol.Event.Proposed;
@@ -12,11 +13,13 @@ import io.github.reactiveraft.core.runtime.internal.loop.RaftLoop;
 import io.github.reactiveraft.core.runtime.internal.loop.StatusPublisher;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
@@ -28,6 +31,9 @@ import reactor.util.concurrent.Queues;
  * up when the loop gets here becomes one batch.
  */
 public final class ProposalQueue<R> {
+
+    /** Enough for the largest acknowledgement of a worker. A larger command is not decoded to find out. */
+    private static final int MAX_URGENT_BYTES = 256 << 10;
 
     private final RaftLoop loop;
     private final RaftLimits limits;
@@ -44,6 +50,7 @@ public final class ProposalQueue<R> {
     private final EntryOutcomes<R> outcomes;
     private @Nullable RaftException closed;
     private @Nullable Stage stage;
+    private Predicate<Bytes> isUrgentCommand = command -> false;
     private volatile long lastApplied;
 
     /** Takes the requests from the queue, and offers other entries in their place. On the loop. */
@@ -121,6 +128,44 @@ public final class ProposalQueue<R> {
     /** Lets a stage take the requests from now on. */
     public void passThrough(Stage next) {
         stage = next;
+    }
+
+    /** Sets which commands may pass those that wait for the stage. */
+    public void letPass(Predicate<Bytes> isUrgent) {
+        isUrgentCommand = isUrgent;
+    }
+
+    /** Whether a request is a single urgent command, or opens a session, which such a command may be waiting for. */
+    public boolean isUrgent(PendingEntries<R> request) {
+        if (request.isUrgent == null) {
+            List<Proposal> only = new ArrayList<>(1);
+            if (request.count() == 1) {
+                request.addTo(only);
+            }
+            request.isUrgent = !only.isEmpty() && isUrgent(only.get(0));
+        }
+        return request.isUrgent;
+    }
+
+    private boolean isUrgent(Proposal entry) {
+        return entry.type() == EntryType.COMMAND
+                ? entry.payload().length() <= MAX_URGENT_BYTES && isUrgentCommand.test(entry.payload())
+                : entry.type() == EntryType.OPEN_SESSION;
+    }
+
+    /** The first urgent requests, wherever they are in the queue, without those that are withdrawn. */
+    public List<PendingEntries<R>> takeUrgent(int maxCount) {
+        collect();
+        List<PendingEntries<R>> found = new ArrayList<>();
+        for (Iterator<PendingEntries<R>> all = queue.iterator(); all.hasNext() && found.size() < maxCount; ) {
+            PendingEntries<R> next = all.next();
+            if (isUrgent(next)) {
+                all.remove();
+                found.add(next);
+            }
+        }
+        found.removeIf(request -> !request.taken());
+        return found;
     }
 
     public boolean isEmpty() {

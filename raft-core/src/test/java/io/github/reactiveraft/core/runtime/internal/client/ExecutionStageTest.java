@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.LongConsumer;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import reactor.core.scheduler.Schedulers;
@@ -98,6 +99,28 @@ class ExecutionStageTest extends FrontendFixture {
         assertThat(seen).containsExactly(List.of(1L), List.of(1L, 2L));
         assertThat(heard).containsExactly(List.of(10L, 20L));
         assertThat(openDraftCount).isZero();
+    }
+
+    @Test
+    void urgentCommandsPassOnlyWhatIsNotExecutedAndLeaveTurnsToOthers() {
+        List<Long> urgent = LongStream.range(1_000, 1_020).boxed().toList();
+        frontend.proposals().letPass(payload -> payload.buffer().getLong() >= 1_000);
+        areHandlersHeld = true;
+        submit(1, 2, 3);
+        urgent.forEach(command -> submit(command));
+
+        areHandlersHeld = false;
+        heldHandlers.forEach(Runnable::run);
+        for (int round = 0; round < 30; round++) {
+            pass(Duration.ofMillis(500));
+            lab.commitAll();
+        }
+
+        assertThat(seen.stream().map(draft -> draft.get(draft.size() - 1)).toList())
+                .isEqualTo(
+                        Stream.of(List.of(1L), urgent.subList(0, 16), List.of(2L), urgent.subList(16, 20), List.of(3L))
+                                .flatMap(List::stream)
+                                .toList());
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.github.reactiveraft.transport.rsocket.internal.client;
 
+import io.github.reactiveraft.api.internal.OwnSession;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.Ticket;
 import io.github.reactiveraft.api.session.BatchPacing;
@@ -129,7 +130,10 @@ final class RequestBatcher {
             public void subscribe(CoreSubscriber<? super Bytes> actual) {
                 Item item = new Item(request, actual);
                 actual.onSubscribe(item);
-                if (add(item)) {
+                if (OwnSession.isMarked(actual.currentContext())) {
+                    // A batch is answered as a whole, and may wait here behind others.
+                    sender.apply(RequestBatcher.this, List.of(item)).subscribe();
+                } else if (add(item)) {
                     sendAll();
                 }
             }
