@@ -227,7 +227,6 @@
                             <excludes>
                                 <!-- Spring makes beans on a thread that may block, and probes wait in real time. -->
                                 <exclude>io/github/reactiveraft/spring/StartFailureTranslator.class</exclude>
-                                <exclude>io/github/reactiveraft/spring/ConsumerHandOver.class</exclude>
                                 <exclude>io/github/reactiveraft/spring/SliceConfiguration$*.class</exclude>
                                 <exclude>io/github/reactiveraft/spring/HealthChecks.class</exclude>
                             </excludes>

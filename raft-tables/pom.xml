@@ -37,24 +37,4 @@
             <scope>test</scope>
         </dependency>
     </dependencies>
-
-    <build>
-        <plugins>
-            <plugin>
-                <groupId>de.thetaphi</groupId>
-                <artifactId>forbiddenapis</artifactId>
-                <executions>
-                    <execution>
-                        <id>main</id>
-                        <configuration>
-                            <excludes>
-                                <!-- The application's blocking calls run on Reactor's scheduler for those. -->
-                                <exclude>io/github/reactiveraft/tables/internal/client/ConsumerLease.class</exclude>
-                            </excludes>
-                        </configuration>
-                    </execution>
-                </executions>
-            </plugin>
-        </plugins>
-    </build>
 </project>

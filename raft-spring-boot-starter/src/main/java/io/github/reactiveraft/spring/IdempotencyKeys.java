@@ -7,7 +7,7 @@ import io.github.reactiveraft.tables.ServiceClient;
 import io.github.reactiveraft.tables.ServiceMessage;
 import io.github.reactiveraft.tables.internal.client.Calls;
 import io.github.reactiveraft.tables.internal.client.CommandNumbers;
-import io.github.reactiveraft.tables.internal.client.EffectContext;
+import io.github.reactiveraft.tables.internal.client.RunningEffects;
 import io.github.reactiveraft.tables.internal.json.Json;
 import io.github.reactiveraft.tables.internal.protocol.JsonMessage;
 import io.github.reactiveraft.tables.internal.protocol.KeyedCommand;
@@ -114,9 +114,8 @@ final class IdempotencyKeys implements BeanPostProcessor {
                 begunUnmatchedCount.get() > begun && (runningUnmatchedCount.get() > 0 || runUnmatchedCount.get() > run);
     }
 
-    private <R> Mono<R> countAsUnmatched(Mono<R> command, ContextView context) {
-        boolean isOfConsumer = context.hasKey(EffectContext.class);
-        return isOfConsumer
+    private <R> Mono<R> countAsUnmatched(Mono<R> command, Optional<String> key, ContextView context) {
+        return RunningEffects.ownsCommand(context, key)
                 ? command
                 : Mono.using(
                         () -> {
@@ -151,7 +150,7 @@ final class IdempotencyKeys implements BeanPostProcessor {
             return inRequest((found, context) -> Objects.requireNonNull(chosen.updateAndGet(first -> first != null
                     ? first
                     : found.map(request -> request.submit(command, (Calls) shard, name, bound != null, plain))
-                            .orElseGet(() -> countAsUnmatched(plain, context)))));
+                            .orElseGet(() -> countAsUnmatched(plain, Optional.empty(), context)))));
         }
 
         @Override
@@ -159,7 +158,7 @@ final class IdempotencyKeys implements BeanPostProcessor {
             return inRequest((found, context) -> key.isEmpty()
                     ? call
                     : found.map(request -> request.counted(call, Protection.UNKNOWN))
-                            .orElseGet(() -> countAsUnmatched(call, context)));
+                            .orElseGet(() -> countAsUnmatched(call, key, context)));
         }
 
         @Override

@@ -1,5 +1,6 @@
 package io.github.reactiveraft.spring;
 
+import io.github.reactiveraft.tables.internal.client.RunningEffects;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -43,8 +44,11 @@ final class PresentRequest {
             @Override
             public void subscribe(CoreSubscriber<? super R> actual) {
                 Mono.deferContextual(context -> call.apply(
-                                context.<KeyedRequest>getOrEmpty(KeyedRequest.NAME)
-                                        .or(() -> Optional.ofNullable(ofChain(actual, ofServlet, ofController))),
+                                RunningEffects.isOfWorker(context)
+                                        ? Optional.empty()
+                                        : context.<KeyedRequest>getOrEmpty(KeyedRequest.NAME)
+                                                .or(() ->
+                                                        Optional.ofNullable(ofChain(actual, ofServlet, ofController))),
                                 context))
                         .hide()
                         .subscribe(actual);

@@ -23,11 +23,6 @@ final class ServiceConfiguration {
 
     ServiceConfiguration() {}
 
-    @Bean
-    static ConsumerHandOver raftConsumerHandOver(BeanFactory beans) {
-        return new ConsumerHandOver(beans);
-    }
-
     /** For both WebFlux and Web MVC. */
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(ProblemDetail.class)

@@ -2,17 +2,30 @@ package io.github.reactiveraft.spring;
 
 import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.api.Role;
+import io.github.reactiveraft.api.internal.CloseHooks;
+import io.github.reactiveraft.tables.ServiceClient;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.core.Ordered;
+import reactor.core.publisher.Mono;
 
 /** What happens when the shutdown begins, before the web server and the executors wait for their work. */
 final class ShutdownListener implements ApplicationListener<ContextClosedEvent>, Ordered {
 
     private static final Logger LOG = LoggerFactory.getLogger(ShutdownListener.class);
+
+    private static final Duration DEFAULT_GRACE = Duration.ofSeconds(5);
 
     private final ConfigurableApplicationContext context;
     private final WatchShutdown watches;
@@ -33,10 +46,37 @@ final class ShutdownListener implements ApplicationListener<ContextClosedEvent>,
         if (!context.equals(event.getApplicationContext())) {
             return;
         }
-        watches.end();
         if (context.getBeanFactory().containsSingleton(RaftAutoConfiguration.CLIENT)) {
             Member.of(context)
                     .ifPresent(member -> member.host().replicas().subscribe(replica -> handOver(replica.node())));
+        }
+        // A test slice has virtual time, which does not pass while this waits.
+        if (!context.containsBean(ClientRegistrar.TIMERS)) {
+            stopWorkers();
+        }
+        watches.end();
+    }
+
+    /** Other listeners and all beans come later, because they may close what the effects use. */
+    private void stopWorkers() {
+        Duration grace = Binder.get(context.getEnvironment())
+                .bind("spring.lifecycle.timeout-per-shutdown-phase", Duration.class)
+                .orElse(DEFAULT_GRACE);
+        List<Mono<Void>> stops = new ArrayList<>();
+        watches.workers().forEach(worker -> stops.add(worker.stop(grace)));
+        for (String name : context.getBeanNamesForType(ServiceClient.class, false, false)) {
+            if (context.getBeanFactory().getSingleton(name) instanceof ServiceClient client) {
+                // A mock returns null.
+                Optional.ofNullable(client.stopWorkers(grace)).ifPresent(stops::add);
+            }
+        }
+        try {
+            // Not block(), which Reactor refuses on some threads. A client of the application may have virtual time.
+            Mono.when(stops).toFuture().get(grace.plus(CloseHooks.LIMIT).toMillis(), TimeUnit.MILLISECONDS);
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+        } catch (ExecutionException | TimeoutException failure) {
+            LOG.warn("The workers of durable consumers have not stopped, so effects may be repeated", failure);
         }
     }
 

@@ -8,15 +8,20 @@ import io.github.reactiveraft.api.host.RaftHost;
 import io.github.reactiveraft.api.session.SharedSchedulers;
 import io.github.reactiveraft.api.session.UserCodeGuard;
 import io.github.reactiveraft.recipes.RecipeMachine;
+import io.github.reactiveraft.tables.internal.client.ConsumerWorker;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import reactor.core.Disposable;
+import reactor.core.Disposables;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
@@ -34,12 +39,18 @@ final class WatchShutdown {
     private static final Duration PAUSE = Duration.ofMillis(100);
 
     private final Sinks.Empty<Void> ended = Sinks.empty();
+    private final Set<ConsumerWorker<?>> workers = ConcurrentHashMap.newKeySet();
     private volatile boolean hasEnded;
     private volatile BiFunction<Object, Mono<?>, Mono<?>> commands = (command, call) -> call;
 
     /** Its proxies see all calls, so they also report each command. */
     void wrapCommands(BiFunction<Object, Mono<?>, Mono<?>> wrapper) {
         commands = wrapper;
+    }
+
+    /** Those of all clients of services that use the application's node or client, whether or not they are beans. */
+    List<ConsumerWorker<?>> workers() {
+        return List.copyOf(workers);
     }
 
     void end() {
@@ -95,6 +106,12 @@ final class WatchShutdown {
                 Object result = method.invoke(client, arguments);
                 if (client instanceof HostClient && result instanceof RaftClient<?, ?, ?> group) {
                     return tracked(group, Stream.of(arguments).anyMatch(RecipeMachine.class::isInstance));
+                }
+                if (result instanceof Disposable hook
+                        && arguments != null
+                        && arguments[0] instanceof ConsumerWorker<?> worker) {
+                    workers.add(worker);
+                    return Disposables.composite(hook, () -> workers.remove(worker));
                 }
                 if (result instanceof Mono<?> call && method.getName().equals("submit") && arguments[0] != null) {
                     return commands.apply(arguments[0], call);

@@ -8,8 +8,10 @@ import io.github.reactiveraft.tables.Service;
 import io.github.reactiveraft.tables.ServiceClient;
 import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -26,6 +28,8 @@ class ConsumerShutdownTest extends ApplicationFixture {
 
     record Send() implements Command<Void> {}
 
+    record Note() implements Command<Void> {}
+
     private static final DurableConsumer<Sent> MAILER = DurableConsumer.of("mailer", Sent.class);
 
     static class Mail {
@@ -34,6 +38,7 @@ class ConsumerShutdownTest extends ApplicationFixture {
         static Service service() {
             return Service.named("mail")
                     .consumer(MAILER)
+                    .voidCommand(Note.class, (note, tx) -> {})
                     .voidCommand(Send.class, (send, tx) -> tx.emit(new Sent()))
                     .build();
         }
@@ -53,7 +58,35 @@ class ConsumerShutdownTest extends ApplicationFixture {
     }
 
     @Test
-    void shutdownReleasesTheLeaseAfterTheRunningEffectButKeepsItsEvent() throws InterruptedException {
+    void commandsOfAnEffectCountForNoRequest() {
+        IdempotencyKeys keys = new IdempotencyKeys(RaftProperties.KeyMode.STRICT, false);
+        ServiceClient plain = start(node(1, 1) + " raft.warm-up=false", Least.class, Mail.class)
+                .getBean(ServiceClient.class)
+                .detached();
+        ServiceClient client = (ServiceClient) keys.postProcessAfterInitialization(plain, "client");
+        plain.submit(new Note()).then(plain.submit(new Send())).block(LIMIT);
+        BooleanSupplier hasUnmatched = keys.watchUnmatchedCommands();
+        KeyedRequest starting = new KeyedRequest(keys, null, "POST", () -> null);
+        CompletableFuture<Boolean> done = new CompletableFuture<>();
+
+        client.consume(
+                        MAILER,
+                        delivery -> client.submit(new Note())
+                                .then(DurableConsumer.blocking(
+                                        () -> client.submit(new Note()).block()))
+                                .then(Mono.fromFuture(() ->
+                                        client.submit(new Note(), delivery.id()).toFuture()))
+                                .doOnSuccess(none -> done.complete(true)))
+                .contextWrite(context -> context.put(KeyedRequest.NAME, starting))
+                .subscribe();
+
+        assertThat(done).succeedsWithin(LIMIT);
+        assertThat(hasUnmatched.getAsBoolean()).isFalse();
+        assertThat(starting.hasRunCommands()).isFalse();
+    }
+
+    @Test
+    void shutdownAcknowledgesTheRunningEffectAndReleasesTheLease() throws InterruptedException {
         String properties = node(1, 1) + " raft.warm-up=false";
         ConfigurableApplicationContext first = start(properties, Least.class, Mail.class, Worker.class);
         first.getBean(ServiceClient.class).submit(new Send()).block(LIMIT);
@@ -64,6 +97,6 @@ class ConsumerShutdownTest extends ApplicationFixture {
 
         ServiceClient restarted = start(properties, Least.class, Mail.class).getBean(ServiceClient.class);
         assertThat(restarted.read(new BuiltIn.GetBacklog("mailer")).block(LIMIT))
-                .matches(backlog -> backlog.waiting() == 1 && !backlog.leased());
+                .matches(backlog -> backlog.waiting() == 0 && !backlog.leased());
     }
 }

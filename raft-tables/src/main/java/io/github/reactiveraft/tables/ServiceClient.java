@@ -11,6 +11,7 @@ import io.github.reactiveraft.tables.internal.client.ConsumerWorker;
 import io.github.reactiveraft.tables.internal.client.EffectContext;
 import io.github.reactiveraft.tables.internal.client.ShardRouter;
 import io.github.reactiveraft.tables.internal.json.OrderingKey;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
@@ -172,8 +173,33 @@ public final class ServiceClient {
     }
 
     /**
+     * Stops the workers that {@link #consume} has started on this client, so that the next ones repeat nothing that has
+     * succeeded. They begin no further effect, acknowledge the running ones that end well, and hand their consumers
+     * over. Wait for this before you close anything that the effects use.
+     *
+     * <pre>{@code
+     * shop.stopWorkers(Duration.ofSeconds(20)).then(node.close()).block();
+     * }</pre>
+     *
+     * @param grace for how long running effects may go on. Then they are cancelled, and the next worker runs them
+     *     again, 10 s later
+     * @return completes when the workers have handed over, but at the latest 3 s after the grace. The stop goes on if
+     *     the subscriber leaves
+     */
+    public Mono<Void> stopWorkers(Duration grace) {
+        Objects.requireNonNull(grace, "grace");
+        return UserCodeGuard.around(router.stopWorkers(name -> true, grace));
+    }
+
+    /** Stops only the workers of one consumer; see {@link #stopWorkers(Duration)}. */
+    public Mono<Void> stopWorkers(DurableConsumer<?> consumer, Duration grace) {
+        Objects.requireNonNull(grace, "grace");
+        return UserCodeGuard.around(router.stopWorkers(consumer.name()::equals, grace));
+    }
+
+    /**
      * Completes when the workers of this client that have been cancelled have handed their consumers over, but after 8
-     * s at most. Wait for it before you close the node or client; otherwise the next worker may begin only after 10 s.
+     * s at most. Closing the node or client waits for that by itself.
      */
     public Mono<Void> awaitHandOver() {
         return UserCodeGuard.around(router.awaitHandOver());
@@ -365,13 +391,12 @@ public final class ServiceClient {
      * the command {@code raft failed}. If the consumer has an {@link DurableConsumer#orderedBy ordering key}, only
      * events with equal keys keep their order, and wait for each other.
      *
-     * <p>When the subscription is cancelled, no further effect begins, and another worker takes over as soon as the
-     * running ones have returned. It runs these again. Those that take more than 5 s are cancelled, and the other
-     * worker begins 10 s later.
+     * <p>End it with {@link #stopWorkers(Duration)}. If you cancel the subscription or close the client instead, the
+     * running effects get 5 s to return, but are not acknowledged, so the next worker runs them again.
      *
      * @param effect must not block; see {@link DurableConsumer#blocking}. It is cancelled if this process loses contact
      *     with the cluster
-     * @return runs until it is cancelled, and completes when the node or client is closed
+     * @return runs until it is cancelled, and completes when it is stopped, or the node or client is closed
      */
     public <E> Mono<Void> consume(DurableConsumer<E> consumer, Function<Delivery<E>, ? extends Publisher<?>> effect) {
         return consumer.orderingKey().isPresent()

@@ -197,8 +197,8 @@ public final class RaftClusterSpec {
     /**
      * Sets how long the calls to the state machine take on all nodes; by default, they take no time. It also gives the
      * simulation the thread pools of production, even with {@link CodeTimes#none}: a service's handlers run beside the
-     * node's other work, and the blocking effects of all workers share 20 threads. Such code, and the operators that
-     * follow it, then run on other threads than the test's, but never at the same time as it.
+     * node's other work, and each blocking effect has a thread. Such code, and the operators that follow it, then run
+     * on other threads than the test's, but never at the same time as it.
      */
     public RaftClusterSpec codeTimes(CodeTimes times) {
         this.codeTimes = Objects.requireNonNull(times, "times");

@@ -132,7 +132,7 @@ class CodeTimesTest {
     }
 
     @Test
-    void blockingEffectsShareTwentyThreads() {
+    void eachBlockingEffectHasAThread() {
         try (var cluster = service(Duration.ofSeconds(1), CodeTimes.none())) {
             ServiceClient client = ServiceClusters.backgroundClient(cluster, "c1");
             AtomicInteger begun = new AtomicInteger();
@@ -154,9 +154,9 @@ class CodeTimesTest {
                     .subscribe();
 
             cluster.advance(Duration.ofSeconds(3));
-            assertThat(List.of(begun.get(), ended.get())).containsExactly(20, 0);
+            assertThat(List.of(begun.get(), ended.get())).containsExactly(30, 0);
             cluster.advance(Duration.ofSeconds(3));
-            assertThat(List.of(begun.get(), ended.get())).containsExactly(30, 20);
+            assertThat(List.of(begun.get(), ended.get())).containsExactly(30, 30);
             worker.dispose();
         }
     }

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the warnings in the numbers that members report. */
@@ -53,7 +54,12 @@ final class FigureProblems {
                             + option + "'");
         }
         if (group.runsService() && group.figures().getOrDefault("failed", 0L) > 0) {
-            add.accept(ProblemCode.FAILED_WORK, " has failed work: see 'raft failed" + option + "'");
+            add.accept(
+                    ProblemCode.FAILED_WORK,
+                    " has failed work: see 'raft failed" + option + "'"
+                            + group.figuresOf("holds-up").keySet().stream()
+                                    .map(event -> ". " + event)
+                                    .collect(Collectors.joining()));
         }
         if (SharedSchedulers.timers().now(TimeUnit.MILLISECONDS)
                         - group.figures().getOrDefault("slow-at", 0L)

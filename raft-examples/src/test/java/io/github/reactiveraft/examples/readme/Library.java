@@ -1,5 +1,6 @@
 package io.github.reactiveraft.examples.readme;
 
+import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.tables.Command;
 import io.github.reactiveraft.tables.DurableConsumer;
 import io.github.reactiveraft.tables.Index;
@@ -147,6 +148,12 @@ final class Library {
                 .subscribe();
         // end
         return worker;
+    }
+
+    static void shutDown(ServiceClient library, RaftClient<?, ?, ?> node) {
+        // snippet: stop
+        library.stopWorkers(Duration.ofSeconds(20)).then(node.close()).block();
+        // end
     }
 
     static Mono<Void> mailBlocking(ServiceClient library, Function<Overdue, Boolean> sendAndWait) {

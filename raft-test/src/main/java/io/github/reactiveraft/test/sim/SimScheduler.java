@@ -28,9 +28,6 @@ import reactor.core.scheduler.Schedulers;
  * is left there who could be told.
  */
 final class SimScheduler implements SkippingScheduler, Tuning, RefusalListener {
-    /** As many as the shared pool for blocking calls has on two processors. */
-    private static final int EFFECT_THREAD_COUNT = 20;
-
     private final Simulation simulation;
     private final SchedulerHost host;
     private final TaskScope own;
@@ -106,7 +103,7 @@ final class SimScheduler implements SkippingScheduler, Tuning, RefusalListener {
     @Override
     public Scheduler effectThreads() {
         if (effectThreads == null && simulation.hasPools()) {
-            effectThreads = Schedulers.fromExecutor(pool(EFFECT_THREAD_COUNT, true));
+            effectThreads = Schedulers.fromExecutor(pool(Integer.MAX_VALUE, true));
         }
         return effectThreads == null ? this : effectThreads;
     }

@@ -19,6 +19,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
@@ -41,7 +43,8 @@ public final class Calls {
     /** Null unless keys hold across several shards. */
     final @Nullable KeyTargets targets;
 
-    final HandOvers handOvers = new HandOvers();
+    /** Those that are running or handing over. */
+    final List<ConsumerWorker<?>> workers = new CopyOnWriteArrayList<>();
 
     final RunningEffects runningEffects;
 
@@ -105,12 +108,13 @@ public final class Calls {
         }
         JsonType type = Signature.of(command.getClass()).result();
         AtomicReference<Mono<R>> withKey = new AtomicReference<>();
+        EffectContext ofThread = EffectThreads.ofThisThread();
         return busy.command(command, send(message, new AtomicReference<>(raft.submit(message))))
                 .<R>handle((outcome, sink) -> emitResult(outcome, type, sink))
                 .onErrorResume(failure -> key == null
                                 && failure instanceof Refusal refusal
                                 && refusal.reason(Refusal.QuotaExceeded.class).isPresent()
-                        ? withReserve(command, refusal, withKey)
+                        ? withReserve(command, refusal, withKey, ofThread)
                         : Mono.error(typed(failure)));
     }
 
@@ -119,11 +123,13 @@ public final class Calls {
      *
      * @param withKey is shared by all subscriptions, so that the command is still executed once
      */
-    private <R> Mono<R> withReserve(Command<R> command, Refusal full, AtomicReference<Mono<R>> withKey) {
+    private <R> Mono<R> withReserve(
+            Command<R> command, Refusal full, AtomicReference<Mono<R>> withKey, @Nullable EffectContext ofThread) {
         return Mono.deferContextual(context -> {
             withKey.compareAndSet(
                     null,
                     context.<EffectContext>getOrEmpty(EffectContext.class)
+                            .or(() -> Optional.ofNullable(ofThread))
                             .flatMap(EffectContext::reserveKeys)
                             .map(keys -> submit(command, keys.get())
                                     .onErrorMap(RaftException.Rejected.class, stillFull -> full))

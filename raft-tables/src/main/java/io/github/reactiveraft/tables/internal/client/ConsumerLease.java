@@ -1,46 +1,51 @@
 package io.github.reactiveraft.tables.internal.client;
 
-import static reactor.core.publisher.Sinks.EmitFailureHandler.FAIL_FAST;
-
 import io.github.reactiveraft.api.RaftException;
-import io.github.reactiveraft.api.session.BlockingCalls;
 import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
 import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 import reactor.core.scheduler.Scheduler;
-import reactor.core.scheduler.Schedulers;
+import reactor.util.retry.Retry;
 
 /**
- * A worker's lease, which it gives up only when all its effects have returned. Nothing tells whether a cancelled effect
- * has stopped, so at the end the running ones get some time first. If one must be cancelled, the lease is left to
- * expire. For any thread.
+ * A worker's lease. What its effects may do depends only on its age, which counts from when the last renewal that was
+ * answered was sent. So no failed or slow call ends it. It is given up only when all effects have returned. Nothing
+ * tells whether a cancelled effect has stopped, so after a cancellation it is left to expire. For any thread.
  */
 final class ConsumerLease {
 
-    /** For how long running effects may go on after the work has ended. */
+    /** The time that a running effect has at least before another worker may begin. So at this age, none begins. */
     static final Duration GRACE = BuiltIn.LEASE.dividedBy(2);
 
-    /** So long after the last renewal was sent, effects are cancelled, because another worker may begin soon. */
-    private static final Duration TRUSTED = BuiltIn.LEASE.minus(ConsumerWorker.CALL_TIMEOUT);
+    /** At this age, effects are cancelled, because another worker may begin soon. */
+    private static final Duration TRUSTED = BuiltIn.LEASE.multipliedBy(3).dividedBy(4);
+
+    /** Of the effects that hold up a handover. */
+    private static final int REPORTED_EFFECTS = 10;
 
     final long number;
-
     private final ConsumerWorker<?> worker;
     private final Scheduler timers;
-    private final Sinks.Empty<Void> cancelled = Sinks.empty();
+    private final Set<EffectAttempt> running = new LinkedHashSet<>();
     private final Sinks.Empty<Void> returned = Sinks.empty();
+
+    /** Lets the worker look for the next lease, although the end of this one may go on. */
+    private final Sinks.Empty<Void> left = Sinks.empty();
+
     private volatile long renewedAt;
+    private volatile long cancelledAt;
+
+    /** Whether the cluster has said so. */
     private volatile boolean isLost;
-    private volatile boolean hasCancelled;
 
-    /** The application may then close what its effects use, so one that catches its errors only seems to succeed. */
-    private volatile boolean isDisposed;
-
-    private int runningCount;
+    private boolean isHeldBack;
     private boolean hasEnded;
 
     /** @param claimedAt when the claim was sent, in nanoseconds */
@@ -49,133 +54,203 @@ final class ConsumerLease {
         this.timers = worker.calls.timers;
         this.number = number;
         this.renewedAt = claimedAt;
+        this.cancelledAt = claimedAt - BuiltIn.LEASE.toNanos();
     }
 
     /**
-     * Runs the work, and ends the lease after it, also if it fails or is cancelled.
+     * Runs the work until the lease lapses or the worker stops, and ends the lease after it, also if it fails.
      *
      * @param acknowledge makes a call for {@link #renewing} that acknowledges what is done, and releases if told to
      */
     Mono<Void> during(Mono<Void> work, Function<Boolean, Mono<?>> acknowledge) {
-        return Mono.usingWhen(Mono.just(this), held -> work, held -> worker.calls.handOvers.track(end(acknowledge)))
-                .doOnCancel(() -> isDisposed = true);
+        return Mono.usingWhen(
+                Mono.just(this),
+                held -> Mono.firstWithSignal(worker.stopping(), lapse(), work),
+                held -> Mono.deferContextual(context -> {
+                    worker.track(end(acknowledge))
+                            .contextWrite(context)
+                            .subscribe(null, left::tryEmitError, this::leave);
+                    return left.asMono();
+                }));
     }
 
     /** For a call that renews the lease, and is empty if that is lost. */
     <T> Mono<T> renewing(Mono<T> call) {
         return Mono.defer(() -> {
-            long sentAt = timers.now(TimeUnit.NANOSECONDS);
-            return call.timeout(ConsumerWorker.CALL_TIMEOUT, timers)
+            long sentAt = now();
+            return call.timeout(BuiltIn.LEASE, timers)
                     .doOnNext(held -> renewedAt = sentAt)
                     .switchIfEmpty(Mono.fromRunnable(() -> isLost = true));
         });
     }
 
+    private long now() {
+        return timers.now(TimeUnit.NANOSECONDS);
+    }
+
+    private boolean isYoungerThan(Duration age) {
+        return now() - renewedAt < age.toNanos();
+    }
+
+    /** Cancels the effects whenever the lease gets too old for them, and completes when it may have expired. */
+    private Mono<Void> lapse() {
+        return Mono.defer(() -> {
+                    boolean isTrusted = isYoungerThan(TRUSTED);
+                    if (!isTrusted) {
+                        cancelEffects();
+                    }
+                    long wait = renewedAt + (isTrusted ? TRUSTED : BuiltIn.LEASE).toNanos() - now();
+                    return Mono.delay(Duration.ofNanos(Math.max(0, wait)), timers);
+                })
+                .repeat(() -> isYoungerThan(BuiltIn.LEASE))
+                .then()
+                .doOnSuccess(lapsed -> cancelEffects());
+    }
+
+    Mono<Void> run(EffectContext context, Mono<Void> effect, Runnable onSuccess) {
+        return run(new EffectAttempt(worker.calls, context, Mono.empty()), effect, onSuccess);
+    }
+
     /**
-     * Runs one attempt at an effect, which ends only when its blocking calls have returned too. A cancellation by the
-     * subscriber does not reach it. It does not start once the work has ended.
+     * Runs an attempt as soon as it may begin. A cancellation by the subscriber does not reach it then.
      *
      * @param onSuccess runs before the lease can end
      */
-    Mono<Void> run(EffectContext context, Mono<Void> effect, Runnable onSuccess) {
-        return Mono.defer(() -> enter() ? untilReturned(context, effect, onSuccess) : Mono.never());
+    Mono<Void> run(EffectAttempt attempt, Mono<Void> effect, Runnable onSuccess) {
+        return Mono.defer(() -> enter(attempt)
+                ? untilReturned(attempt, effect, onSuccess)
+                : Mono.delay(Calls.PAUSE, timers)
+                        .repeat(() -> !mayBegin(attempt))
+                        .then(run(attempt, effect, onSuccess)));
     }
 
-    private Mono<Void> untilReturned(EffectContext context, Mono<Void> effect, Runnable onSuccess) {
-        worker.calls.runningEffects.add(context);
-        AtomicBoolean isOver = new AtomicBoolean();
-        BlockingCalls calls = new BlockingCalls(
-                () -> {
-                    if (isOver.get()) {
-                        throw new IllegalStateException("The effect has ended, so its blocking call does not start");
-                    }
-                },
-                this::threads,
-                timers);
-        Mono<Void> callsReturned = Mono.defer(() -> {
-            isOver.set(true);
-            return calls.running().orElse(Mono.empty());
-        });
-        return Mono.firstWithSignal(
-                        cancelled.asMono().thenReturn(false),
-                        effect.contextWrite(calls::enclose).thenReturn(true))
-                // Without hide(), Reactor would throw an error that it considers fatal.
-                .onErrorResume(failure ->
-                        callsReturned.then(Mono.<Boolean>error(failure).hide()))
-                .delayUntil(hasSucceeded -> callsReturned)
-                .filter(hasSucceeded -> hasSucceeded && !isDisposed)
+    private Mono<Void> untilReturned(EffectAttempt attempt, Mono<Void> effect, Runnable onSuccess) {
+        return attempt.run(effect)
+                .filter(hasSucceeded -> hasSucceeded && worker.mayAcknowledge())
                 .doOnNext(succeeded -> onSuccess.run())
-                .then()
-                .doOnTerminate(() -> worker.calls.runningEffects.remove(context))
-                .doOnTerminate(this::leave)
-                .cache();
+                .doOnTerminate(() -> onReturned(attempt))
+                .cache()
+                .switchIfEmpty(Mono.defer(this::afterCancellation))
+                .then();
     }
 
-    /** A simulation has one thread. */
-    private Scheduler threads() {
-        return timers instanceof SkippingScheduler simulated ? simulated.effectThreads() : Schedulers.boundedElastic();
+    /** The effect gets as much time to stop as if the lease had expired. */
+    private Mono<Boolean> afterCancellation() {
+        return Mono.delay(BuiltIn.LEASE, timers)
+                .then(Mono.error(new TimeoutException("It was cancelled, because the cluster has answered too late")));
     }
 
-    private synchronized boolean enter() {
-        runningCount += hasEnded ? 0 : 1;
-        return !hasEnded;
+    /** A call from an earlier lease of this worker may still hang. It holds up only its own event. */
+    private synchronized boolean mayBegin(EffectAttempt attempt) {
+        return !hasEnded
+                && !isHeldBack
+                && !worker.isStopping()
+                && isYoungerThan(GRACE)
+                && !worker.unreturned.contains(attempt.context.id());
     }
 
-    private void leave() {
+    private synchronized boolean enter(EffectAttempt attempt) {
+        return mayBegin(attempt) && running.add(attempt) && worker.unreturned.add(attempt.context.id());
+    }
+
+    private void onReturned(EffectAttempt attempt) {
         boolean isLast;
         synchronized (this) {
-            isLast = --runningCount == 0 && hasEnded;
+            running.remove(attempt);
+            worker.unreturned.remove(attempt.context.id());
+            isLast = running.isEmpty() && hasEnded;
         }
         if (isLast) {
-            returned.emitEmpty(FAIL_FAST);
+            returned.emitEmpty(Sinks.EmitFailureHandler.FAIL_FAST);
         }
     }
 
-    /** Returns whether effects are running. */
-    private synchronized boolean stop() {
+    /** Sets whether attempts have to wait, and returns whether none is running. */
+    synchronized boolean holdBack(boolean mustWait) {
+        isHeldBack = mustWait;
+        return running.isEmpty();
+    }
+
+    private synchronized List<EffectAttempt> running() {
+        return List.copyOf(running);
+    }
+
+    private synchronized void endWork() {
         hasEnded = true;
-        return runningCount > 0;
     }
 
     private Mono<Void> end(Function<Boolean, Mono<?>> acknowledge) {
-        boolean isBusy = stop();
-        Mono<Void> last =
-                worker.ifPossible(Mono.defer(() -> isLost ? Mono.empty() : renewing(acknowledge.apply(!hasCancelled))));
-        if (!isBusy) {
-            return last;
+        endWork();
+        running().forEach(EffectAttempt::withdrawUnlessBegun);
+        if (running().isEmpty()) {
+            return lastCall(acknowledge);
         }
-        Mono<Void> overdue = (isLost
-                        ? Mono.empty()
-                        : Mono.firstWithSignal(Mono.delay(GRACE, timers).then(), untrusted()))
-                .doOnSuccess(none -> cancelEffects())
-                .then(Mono.never());
-        return Mono.firstWithSignal(returned.asMono(), overdue, renewals(acknowledge))
-                .then(last);
-    }
-
-    private Mono<Void> untrusted() {
-        return Mono.defer(() -> {
-            long left = renewedAt + TRUSTED.toNanos() - timers.now(TimeUnit.NANOSECONDS);
-            return left <= 0
-                    ? Mono.empty()
-                    : Mono.delay(Duration.ofNanos(left), timers).then(untrusted());
-        });
+        Mono<Void> overdue = worker.overdue().doOnSuccess(none -> cancelEffects());
+        Mono<Void> gone = (isLost ? Mono.<Void>empty() : lapse()).doOnSuccess(none -> onGone());
+        return Mono.firstWithSignal(
+                        returned.asMono(),
+                        Mono.when(gone, overdue, renewals(acknowledge), reports())
+                                .then(Mono.never()))
+                .then(lastCall(acknowledge));
     }
 
     /** They go on if the lease is lost, because one that an operator has ended still keeps other workers out. */
     private Mono<Void> renewals(Function<Boolean, Mono<?>> acknowledge) {
-        return Mono.<Object>defer(() -> renewing(acknowledge.apply(false)))
-                .switchIfEmpty(Mono.fromRunnable(this::cancelEffects))
+        return Mono.<Object>defer(() ->
+                        isLost || isYoungerThan(BuiltIn.LEASE) ? renewing(acknowledge.apply(false)) : Mono.empty())
+                .switchIfEmpty(Mono.fromRunnable(this::onGone))
                 .onErrorComplete(ConsumerWorker::mayPass)
                 .then(Mono.delay(ConsumerWorker.RENEWAL, timers))
                 .repeat()
                 .then()
-                .doOnError(closed -> cancelEffects())
+                .doOnError(closed -> onGone())
                 .onErrorComplete(RaftException.class);
     }
 
+    /** They begin after a worker that was disposed of has cancelled its effects. */
+    private Mono<Void> reports() {
+        return Mono.delay(GRACE.plus(ConsumerWorker.RENEWAL), timers)
+                .flatMapIterable(due -> running())
+                .take(REPORTED_EFFECTS)
+                .flatMap(attempt -> attempt.report)
+                .repeat(() -> !running().isEmpty())
+                .then();
+    }
+
+    /** It is repeated while the lease may be valid, because otherwise the next worker repeats what is done. */
+    private Mono<Void> lastCall(Function<Boolean, Mono<?>> acknowledge) {
+        Mono<Void> call = Mono.defer(() -> isLost || !isYoungerThan(BuiltIn.LEASE.multipliedBy(2))
+                        ? Mono.empty()
+                        : renewing(acknowledge.apply(now() - cancelledAt >= BuiltIn.LEASE.toNanos())))
+                .doOnError(ConsumerWorker::mayPass, failure -> leave())
+                .retryWhen(Retry.fixedDelay(Long.MAX_VALUE, Calls.PAUSE)
+                        .scheduler(timers)
+                        .filter(failure -> ConsumerWorker.mayPass(failure) && isYoungerThan(BuiltIn.LEASE)))
+                .then();
+        return Mono.firstWithSignal(
+                worker.ifPossible(call),
+                Mono.delay(ConsumerWorker.CALL_TIMEOUT, timers)
+                        .doOnNext(due -> leave())
+                        .then(Mono.never()));
+    }
+
+    private void onGone() {
+        cancelEffects();
+        leave();
+    }
+
+    private void leave() {
+        // It fails only if the worker has been told already.
+        var unused = left.tryEmitEmpty();
+    }
+
     private void cancelEffects() {
-        hasCancelled = true;
-        cancelled.emitEmpty(FAIL_FAST);
+        List<EffectAttempt> attempts =
+                running().stream().filter(EffectAttempt::isCancellable).toList();
+        if (!attempts.isEmpty()) {
+            // First, because the last cancellation may lead to the release at once.
+            cancelledAt = now();
+            attempts.forEach(EffectAttempt::cancel);
+        }
     }
 }

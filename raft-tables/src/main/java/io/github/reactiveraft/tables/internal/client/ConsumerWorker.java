@@ -2,8 +2,10 @@ package io.github.reactiveraft.tables.internal.client;
 
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.ReadMode;
+import io.github.reactiveraft.api.internal.OwnSession;
 import io.github.reactiveraft.api.session.SubscriberHooks;
 import io.github.reactiveraft.api.session.UserCodeGuard;
+import io.github.reactiveraft.tables.Command;
 import io.github.reactiveraft.tables.Delivery;
 import io.github.reactiveraft.tables.DurableConsumer;
 import io.github.reactiveraft.tables.internal.json.InvalidValueException;
@@ -12,33 +14,50 @@ import io.github.reactiveraft.tables.internal.json.JsonType;
 import io.github.reactiveraft.tables.internal.json.TypeMapper;
 import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
+import reactor.core.Disposable;
+import reactor.core.Disposables;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.core.publisher.Sinks;
 import reactor.core.scheduler.Scheduler;
+import reactor.util.context.Context;
 
 /** Works for a durable consumer: takes its lease with some events, runs their effects, and acknowledges them. */
-public final class ConsumerWorker<E> {
+public final class ConsumerWorker<E> implements Supplier<Mono<Void>> {
 
     private static final Logger LOG = LoggerFactory.getLogger(ConsumerWorker.class);
 
-    // Two calls and the pause between them are shorter than the lease. So work stops before another worker may begin.
+    /** How long it waits for a call that only saves time. */
     static final Duration CALL_TIMEOUT = BuiltIn.LEASE.multipliedBy(3).dividedBy(10);
-    static final Duration RENEWAL = BuiltIn.LEASE.dividedBy(5);
+
+    static final Duration RENEWAL = BuiltIn.LEASE.dividedBy(10);
 
     static final Duration POLL = Duration.ofSeconds(1);
 
     /** An effect that takes longer is listed as failed work, but goes on. */
     private static final Duration SLOW_EFFECT = Duration.ofMinutes(1);
+
+    static final String BARRIER_CAUSE = BuiltIn.Failed.HOLDS_UP
+            + "all later events, because its empty ordering key is a barrier: see emptyKeyIsOrdinary()";
+    private static final String HANDOVER_CAUSE = BuiltIn.Failed.HOLDS_UP
+            + "the handover of its consumer, and so all events, until its effect returns or its process ends";
+    private static final Duration LONGEST_GRACE = Duration.ofDays(365);
 
     /** As many as in a claim, whose answer has fitted the limits of the cluster. */
     static final int PAGE_EVENTS = 100;
@@ -53,6 +72,19 @@ public final class ConsumerWorker<E> {
     private final JsonType type;
     private final Function<Delivery<E>, ? extends Publisher<?>> effect;
     private final AtomicLong keyCount = new AtomicLong();
+
+    /** The ids of the deliveries whose effects are running, under any of its leases. */
+    final Set<String> unreturned = ConcurrentHashMap.newKeySet();
+
+    // The steps of a stop, in their order.
+    private final Sinks.Empty<Void> stopping = Sinks.empty();
+    private final Sinks.Empty<Void> overdue = Sinks.empty();
+    private final Sinks.Empty<Void> awaited = Sinks.empty();
+
+    private final Sinks.Empty<Void> finished = Sinks.empty();
+    private final AtomicInteger partCount = new AtomicInteger();
+    private volatile boolean isStopping;
+    private volatile boolean mayAcknowledge = true;
     private volatile String lastProblem = "";
     private volatile boolean hasToldLevel;
 
@@ -84,20 +116,113 @@ public final class ConsumerWorker<E> {
         this.effect = effect;
     }
 
+    /**
+     * For one subscription. Its cancellation does not reach the work, which has to end in order: even a claim that is
+     * under way may get a lease.
+     */
     public Mono<Void> run() {
-        return lostErrors.noticedDuring(work());
+        return Mono.create(sink -> {
+            calls.workers.add(this);
+            Disposable hook = Objects.requireNonNullElse(calls.raft.delayCloseFor(this), Disposables.disposed());
+            finished.asMono().subscribe(null, null, () -> {
+                hook.dispose();
+                calls.workers.remove(this);
+            });
+            Mono<Void> work = track(lostErrors.noticedDuring(work()));
+            AtomicBoolean isCancelled = new AtomicBoolean();
+            sink.onCancel(() -> {
+                isCancelled.set(true);
+                abandon();
+            });
+            work.then(Mono.defer(this::awaitHandOver))
+                    .doOnError(failure -> isCancelled.get(), this::report)
+                    .onErrorComplete(failure -> isCancelled.get())
+                    .contextWrite(Context.of(sink.contextView()).put(ConsumerWorker.class, true))
+                    .subscribe(null, sink::error, sink::success);
+        });
+    }
+
+    /** Begins to stop at once. The result completes when it has handed over, or soon after the grace. */
+    public Mono<Void> stop(Duration grace) {
+        isStopping = true;
+        signal(stopping);
+        Mono<Void> late = Mono.delay(grace.compareTo(LONGEST_GRACE) < 0 ? grace : LONGEST_GRACE, calls.timers)
+                .doOnTerminate(() -> {
+                    mayAcknowledge = false;
+                    signal(overdue);
+                })
+                .then(Mono.delay(CALL_TIMEOUT, calls.timers))
+                .then();
+        Mono.firstWithSignal(finished.asMono(), late).onErrorComplete().subscribe(null, null, () -> signal(awaited));
+        return awaited.asMono();
+    }
+
+    /** The application may now close what its effects use, so one that catches its errors only seems to succeed. */
+    private void abandon() {
+        mayAcknowledge = false;
+        var unused = stop(ConsumerLease.GRACE);
+    }
+
+    /** The last step before its client closes. A stop that has begun goes on as it is. */
+    @Override
+    public Mono<Void> get() {
+        if (!isStopping) {
+            abandon();
+        }
+        return awaitHandOver();
+    }
+
+    /** Empty unless it is stopping. */
+    Mono<Void> awaitHandOver() {
+        return isStopping ? awaited.asMono() : Mono.empty();
+    }
+
+    boolean isStopping() {
+        return isStopping;
+    }
+
+    boolean mayAcknowledge() {
+        return mayAcknowledge;
+    }
+
+    Mono<Void> stopping() {
+        return stopping.asMono();
+    }
+
+    /** Completes when the effects of a lease that ends now have had their time. */
+    Mono<Void> overdue() {
+        return isStopping
+                ? overdue.asMono()
+                : Mono.delay(ConsumerLease.GRACE, calls.timers).then();
+    }
+
+    /** The worker has finished when all such parts have. The result is for one subscription, which must follow. */
+    Mono<Void> track(Mono<Void> part) {
+        partCount.incrementAndGet();
+        return part.doOnTerminate(() -> {
+            if (partCount.decrementAndGet() == 0) {
+                signal(finished);
+            }
+        });
+    }
+
+    private static void signal(Sinks.Empty<Void> sink) {
+        // It fails only if it was signalled before.
+        var unused = sink.tryEmitEmpty();
     }
 
     private Mono<Void> work() {
-        return calls.read(new BuiltIn.GetBacklog(consumer.name()), ReadMode.LINEARIZABLE)
+        Mono<BuiltIn.Backlog> claimable = calls.read(new BuiltIn.GetBacklog(consumer.name()), ReadMode.LINEARIZABLE)
                 .flatMap(backlog -> backlog.waiting() == 0
-                        ? awaitEvent(backlog).flatMap(emitted -> claim(backlog))
-                        : backlog.leased() ? pause() : claim(backlog))
+                        ? awaitEvent(backlog).map(emitted -> backlog)
+                        : backlog.leased() ? pause(POLL).then(Mono.empty()) : Mono.just(backlog));
+        return Mono.firstWithSignal(stopping().then(Mono.empty()), claimable)
+                .flatMap(this::claim)
                 .onErrorResume(
                         ConsumerWorker::mayPass,
                         problem ->
-                                Mono.<Void>fromRunnable(() -> report(problem)).then(pause()))
-                .repeat()
+                                Mono.<Void>fromRunnable(() -> report(problem)).then(pause(POLL)))
+                .repeat(() -> !isStopping)
                 .onErrorComplete(RaftException.Closed.class)
                 .then();
     }
@@ -110,15 +235,23 @@ public final class ConsumerWorker<E> {
                         && !(failure instanceof RaftException.Fatal));
     }
 
-    private void report(Throwable problem) {
+    void report(Throwable problem) {
         String text = String.valueOf(problem.getMessage());
-        boolean isNews = problem instanceof RaftException.Rejected && !text.equals(lastProblem);
+        boolean isNews = (problem instanceof RaftException.Rejected || problem instanceof RaftException.ResultLost)
+                && !text.equals(lastProblem);
         lastProblem = text;
         LOG.atLevel(isNews ? Level.WARN : Level.DEBUG).log("consumer={} will try again: {}", consumer.name(), text);
     }
 
-    private Mono<Void> pause() {
-        return Mono.delay(POLL, calls.timers).then();
+    /** A stop ends it. */
+    Mono<Void> pause(Duration duration) {
+        return Mono.firstWithSignal(
+                stopping(), Mono.delay(duration, calls.timers).then());
+    }
+
+    /** For the commands that take, renew and release its lease. */
+    <R> Mono<R> submitOwn(Command<R> command) {
+        return calls.submit(command).contextWrite(OwnSession::mark);
     }
 
     /** Empty after a pause without an event. The watch only saves time, so it does not matter if it fails. */
@@ -138,8 +271,8 @@ public final class ConsumerWorker<E> {
             LOG.warn("consumer={} runs one effect at a time until the cluster is at feature level 3", consumer.name());
         }
         long claimedAt = calls.timers.now(TimeUnit.NANOSECONDS);
-        return calls.submit(new BuiltIn.Claim(consumer.name()))
-                .timeout(CALL_TIMEOUT, calls.timers)
+        return submitOwn(new BuiltIn.Claim(consumer.name()))
+                .timeout(BuiltIn.LEASE, calls.timers)
                 .flatMap(batch -> {
                     ConsumerLease lease = new ConsumerLease(this, batch.lease(), claimedAt);
                     return parallelism != null && backlog.canSettle()
@@ -157,21 +290,40 @@ public final class ConsumerWorker<E> {
         return new Delivery<>(id, consumer.eventType().cast(type.decode(Json.utf8(event.json()))));
     }
 
-    /** @param overtakes see {@link EffectContext} */
-    Mono<Void> attempt(
-            ConsumerLease lease, BuiltIn.Waiting event, Delivery<E> delivery, boolean overtakes, Runnable onSuccess) {
+    /**
+     * An event on its way to the effect.
+     *
+     * @param key its ordering key; null if effects run one after the other
+     * @param overtakes see {@link EffectContext}
+     */
+    record Task<E>(
+            BuiltIn.Waiting event,
+            Delivery<E> delivery,
+            @Nullable Object key,
+            boolean overtakes) {}
+
+    /** For one subscription. */
+    Mono<Void> attempt(ConsumerLease lease, Task<E> task, Runnable onSuccess) {
+        Delivery<E> delivery = task.delivery();
         Mono<Void> slow = Mono.delay(SLOW_EFFECT, calls.timers)
-                .then(Mono.defer(
-                        () -> tell(lease, event, "The effect has not ended within " + SLOW_EFFECT.toSeconds() + " s")))
-                .then(Mono.never());
+                .flatMap(due -> tellRunning(
+                        lease,
+                        task,
+                        Objects.equals(task.key(), EventQueues.ANY_KEY)
+                                ? BARRIER_CAUSE
+                                : "The effect has not ended within " + SLOW_EFFECT.toSeconds() + " s"))
+                .repeat()
+                .then();
         EffectContext own = new EffectContext(
                 delivery.id(),
-                overtakes,
+                task.overtakes(),
                 Optional.of(() -> delivery.id() + "-reserve-" + lease.number + "-" + keyCount.incrementAndGet()));
         Mono<Void> ended = UserCodeGuard.from(Flux.defer(() -> SubscriberHooks.withheldFrom(effect.apply(delivery)))
                         .contextWrite(context -> context.put(EffectContext.class, own)))
                 .then();
-        return Mono.firstWithSignal(lease.run(own, Mono.firstWithSignal(lostErrors.next(), ended), onSuccess), slow)
+        EffectAttempt attempt =
+                new EffectAttempt(calls, own, Mono.defer(() -> tellRunning(lease, task, HANDOVER_CAUSE)));
+        return Mono.firstWithSignal(lease.run(attempt, Mono.firstWithSignal(lostErrors.next(), ended), onSuccess), slow)
                 .doOnError(failure -> LOG.warn(
                         "consumer={} id={} the effect has failed, and will be tried again",
                         consumer.name(),
@@ -179,11 +331,25 @@ public final class ConsumerWorker<E> {
                         failure));
     }
 
+    /** Lists an effect that is still running, with what an operator needs to find its call. */
+    private Mono<Void> tellRunning(ConsumerLease lease, Task<E> task, String what) {
+        String ofKey = task.key() == null ? "" : " for " + OrderingKeys.describe(task.key());
+        return EffectThreads.processOf(calls.timers)
+                .map(process -> what + ". The call" + ofKey + " is running in " + process)
+                .doOnNext(cause -> LOG.warn(
+                        "consumer={} event={} {}", consumer.name(), task.event().number(), what))
+                .flatMap(cause -> tell(lease, task.event(), cause, BuiltIn.LEASE));
+    }
+
     /** Lists the event as failed work. The next failure tries again if this does not get through. */
     Mono<Void> tell(ConsumerLease lease, BuiltIn.Waiting event, String cause) {
+        return tell(lease, event, cause, CALL_TIMEOUT);
+    }
+
+    Mono<Void> tell(ConsumerLease lease, BuiltIn.Waiting event, String cause, Duration timeout) {
         return ifPossible(calls.submit(new BuiltIn.Report(
                         consumer.name(), lease.number, event.number(), BuiltIn.Failed.shortened(cause)))
-                .timeout(CALL_TIMEOUT, calls.timers));
+                .timeout(timeout, calls.timers));
     }
 
     /** For a call that only saves time, or that is made again anyway. */

@@ -46,14 +46,14 @@ final class EventFetcher {
                 .doOnError(EventFetcher::mayBeTooLarge, tooLarge -> worker.maxPageEvents = ConsumerWorker.PAGE_EVENTS);
     }
 
-    private static boolean mayBeTooLarge(Throwable failure) {
+    static boolean mayBeTooLarge(Throwable failure) {
         return failure instanceof RaftException.ResultLost
                 || failure instanceof RaftException.Rejected
                 || failure instanceof Refusal;
     }
 
     Mono<BuiltIn.Batch> settle(List<Long> done, long after, int limit, boolean isRelease) {
-        return worker.calls.submit(
+        return worker.submitOwn(
                 new BuiltIn.Settle(worker.consumer.name(), lease.number, done, after, limit, isRelease));
     }
 }

@@ -72,6 +72,10 @@ final class EventQueues {
             this.event = event;
             this.queue = queue;
         }
+
+        Object key() {
+            return queue.key;
+        }
     }
 
     EventQueues(boolean canFetchAgain) {
@@ -88,6 +92,13 @@ final class EventQueues {
     /** An event with {@link #ANY_KEY} waits for all others, and they for it. */
     synchronized boolean canAdd(Object orderingKey) {
         return queues.isEmpty() || queues.containsKey(ANY_KEY) == orderingKey.equals(ANY_KEY);
+    }
+
+    /** The first event with {@link #ANY_KEY}, if it is in memory. */
+    synchronized Optional<BuiltIn.Waiting> barrier() {
+        return Optional.ofNullable(queues.get(ANY_KEY))
+                .map(queue -> queue.entries.peek())
+                .map(entry -> entry.event);
     }
 
     /** Returns the event if it may run at once. */
@@ -186,7 +197,7 @@ final class EventQueues {
     }
 
     synchronized void acknowledged(int count) {
-        done.subList(0, count).clear();
+        done.subList(0, Math.min(count, done.size())).clear();
     }
 
     /** The number of keys whose first event has not failed. */

@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
 /** Makes the functions that give the ordering key of an event. They throw if the application's function does. */
 final class OrderingKeys {
 
+    private static final int SHOWN_LENGTH = 60;
+
     private OrderingKeys() {}
 
     /** @param function the application's; null if the consumer declares its key */
@@ -22,8 +24,22 @@ final class OrderingKeys {
                     byValue(() -> function.apply(worker.deliveryOf(event).event()));
         }
         OrderingKey declared = OrderingKey.of(worker.consumer).orElseThrow();
-        return event ->
-                declared.in(Json.utf8(event.json())).<Object>map(key -> key).orElse(EventQueues.ANY_KEY);
+        boolean isEmptyKeyOrdinary = worker.consumer.isEmptyKeyOrdinary().orElse(false);
+        return event -> {
+            byte[] json = Json.utf8(event.json());
+            return declared.in(json)
+                    .<Object>map(key -> key)
+                    .orElseGet(() -> isEmptyKeyOrdinary ? declared.defaultIn(json) : EventQueues.ANY_KEY);
+        };
+    }
+
+    /** Names a key for an operator. */
+    static String describe(Object key) {
+        if (key.equals(EventQueues.ANY_KEY)) {
+            return "the empty key";
+        }
+        String text = String.valueOf(key instanceof Optional<?> computed ? computed.orElse(null) : key);
+        return "the key " + (text.length() <= SHOWN_LENGTH ? text : text.substring(0, SHOWN_LENGTH) + "...");
     }
 
     /** @param key decodes the event anew in each call */

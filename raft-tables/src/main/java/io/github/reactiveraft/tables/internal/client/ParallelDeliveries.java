@@ -56,12 +56,18 @@ final class ParallelDeliveries<E> {
     // Only the third stream uses these.
     private long lastNumber;
     private long settledAt;
+    private long workedAt;
+    private long barrierAt;
+    private long listedBarrier;
     private boolean mayHaveMore = true;
     private boolean awaitsAllEvents;
     private int pageEvents = ConsumerWorker.PAGE_EVENTS;
 
     /** Why an event has no ordering key. No later one may begin, because it might have the same. */
     private volatile @Nullable Throwable withoutKey;
+
+    /** An event with an empty key for which later ones are known to wait. */
+    private volatile BuiltIn.@Nullable Waiting barrier;
 
     /** No earlier event is unfinished. */
     private volatile long oldest;
@@ -80,6 +86,7 @@ final class ParallelDeliveries<E> {
         this.queues = new EventQueues(passesWindow, Tuning.of(timers));
         this.fetcher = new EventFetcher(worker, lease, passesWindow);
         this.settledAt = timers.now(TimeUnit.NANOSECONDS);
+        this.barrierAt = settledAt;
         this.failureTimeout = new FailureTimeout(settledAt);
     }
 
@@ -97,8 +104,28 @@ final class ParallelDeliveries<E> {
                         Math.max(1, parallelism.concurrency() / 2))
                 .then();
         Mono<Void> work = Mono.firstWithSignal(effects, retries, exchange(first));
-        return lease.during(work, isRelease -> fetcher.settle(queues.done(), 0, 0, isRelease))
-                .then(Mono.defer(this::afterLease));
+        return lease.during(work, this::acknowledgeAll).then(Mono.defer(this::afterLease));
+    }
+
+    /** After a call that was too large, there are fewer in each. */
+    private List<Long> nextDone() {
+        List<Long> done = queues.done();
+        return done.subList(0, Math.min(done.size(), mostDone()));
+    }
+
+    private int mostDone() {
+        return worker.maxPageEvents > ConsumerWorker.PAGE_EVENTS ? BuiltIn.DELIVERY_WINDOW : worker.maxPageEvents;
+    }
+
+    private Mono<BuiltIn.Batch> acknowledgeAll(boolean isRelease) {
+        List<Long> done = nextDone();
+        if (done.size() < mostDone()) {
+            return fetcher.settle(done, 0, 0, isRelease);
+        }
+        return fetcher.settle(done, 0, 0, false).flatMap(held -> {
+            queues.acknowledged(done.size());
+            return acknowledgeAll(isRelease);
+        });
     }
 
     private void begin(Entry entry) {
@@ -123,8 +150,10 @@ final class ParallelDeliveries<E> {
                         worker.consumer.name(),
                         entry.event.number(),
                         unreadable.toString()))
-                .flatMap(delivery ->
-                        worker.attempt(lease, entry.event, delivery, overtakes(entry), () -> succeeded(entry)))
+                .flatMap(delivery -> worker.attempt(
+                        lease,
+                        new ConsumerWorker.Task<>(entry.event, delivery, entry.key(), overtakes(entry)),
+                        () -> succeeded(entry)))
                 .doFirst(() -> queues.begun(entry, timers.now(TimeUnit.NANOSECONDS)))
                 .doOnError(failure -> paused.add(pauseAfter(failure, entry)))
                 .onErrorComplete();
@@ -144,14 +173,15 @@ final class ParallelDeliveries<E> {
                 && (queues.failingCount() <= REPORTED_KEYS
                         || Math.floorMod(StoredRow.mix(entry.event.number()), queues.failingCount() / REPORTED_KEYS + 1)
                                 == 0);
-        return (isReported ? worker.tell(lease, entry.event, String.valueOf(failure)) : Mono.<Void>empty())
+        String cause = (entry.event.equals(barrier) ? ConsumerWorker.BARRIER_CAUSE + ". " : "") + failure;
+        return (isReported ? worker.tell(lease, entry.event, cause) : Mono.<Void>empty())
                 .then(Mono.delay(Duration.ofMillis(millis), timers))
                 .thenReturn(entry);
     }
 
     private Mono<Void> exchange(List<BuiltIn.Waiting> first) {
         Flux<Boolean> rounds = Mono.delay(TICK, timers)
-                .flatMap(tick -> isOver() ? Mono.just(false) : settleIfDue())
+                .flatMap(tick -> isOver() ? Mono.just(false) : settleIfDue().onErrorResume(this::afterFailedCall))
                 .repeat();
         return Mono.defer(() -> take(first))
                 .thenMany(rounds)
@@ -163,19 +193,57 @@ final class ParallelDeliveries<E> {
         if (queues.isEmpty()) {
             return !mayHaveMore || withoutKey != null;
         }
-        return failureTimeout.hasGivenUp(timers.now(TimeUnit.NANOSECONDS), queues);
+        long now = timers.now(TimeUnit.NANOSECONDS);
+        boolean hasGivenUp = failureTimeout.hasGivenUp(now, queues);
+        boolean isIdle = lease.holdBack(hasGivenUp);
+        if (!hasGivenUp) {
+            workedAt = now;
+        } else if (!isIdle && now - workedAt >= ConsumerLease.GRACE.toNanos()) {
+            // A call that hangs would hold up the handover, and with it all keys.
+            failureTimeout.onSuccess(now);
+        }
+        return hasGivenUp && isIdle;
+    }
+
+    /** The lease ends by its age, and not by one call. */
+    private Mono<Boolean> afterFailedCall(Throwable failure) {
+        if (!ConsumerWorker.mayPass(failure) && !EventFetcher.mayBeTooLarge(failure)) {
+            return Mono.error(failure);
+        }
+        worker.report(failure);
+        pageEvents = Math.min(pageEvents, worker.maxPageEvents);
+        return Mono.delay(Calls.PAUSE, timers).thenReturn(true);
+    }
+
+    /** Lists a barrier that has held up later events for some time, or else looks whether some have come. */
+    private void watchBarrier(long now) {
+        if (!awaitsAllEvents) {
+            barrier = null;
+            barrierAt = now;
+        } else if (now - barrierAt >= REPORT_AFTER.toNanos()) {
+            barrierAt = now;
+            BuiltIn.Waiting known = barrier == null ? null : queues.barrier().orElse(barrier);
+            awaitsAllEvents = known != null;
+            if (known != null && known.number() != listedBarrier) {
+                barrier = known;
+                listedBarrier = known.number();
+                worker.tell(lease, known, ConsumerWorker.BARRIER_CAUSE, BuiltIn.LEASE)
+                        .subscribe();
+            }
+        }
     }
 
     /** False if the lease is lost. */
     private Mono<Boolean> settleIfDue() {
-        List<Long> done = queues.done();
+        List<Long> done = nextDone();
+        long now = timers.now(TimeUnit.NANOSECONDS);
         awaitsAllEvents &= !queues.isEmpty();
+        watchBarrier(now);
         boolean wantsMore = withoutKey == null
                 && !awaitsAllEvents
                 && queues.hasRoom()
                 && queues.workingCount() < parallelism.concurrency() + pageEvents;
         List<Long> again = queues.toFetchAgain(worker.maxPageEvents);
-        long now = timers.now(TimeUnit.NANOSECONDS);
         if (done.isEmpty()
                 && again.isEmpty()
                 && !(wantsMore && mayHaveMore)
@@ -194,7 +262,7 @@ final class ParallelDeliveries<E> {
                     }
                     queues.acknowledged(done.size());
                     oldest = Math.max(oldest, next.oldest());
-                    mayHaveMore = !wantsMore || !next.events().isEmpty();
+                    mayHaveMore = !wantsMore || !next.events().isEmpty() || next.hasMore();
                     next.again()
                             .forEach(event -> queues.addAgain(event, orderingKeys.apply(event))
                                     .ifPresent(this::begin));
@@ -210,6 +278,8 @@ final class ParallelDeliveries<E> {
                 Object key = orderingKeys.apply(event);
                 awaitsAllEvents = !queues.canAdd(key);
                 if (awaitsAllEvents) {
+                    boolean isLast = event.equals(events.get(events.size() - 1));
+                    barrier = queues.barrier().orElse(isLast ? null : event);
                     break;
                 }
                 first = queues.add(event, key);
@@ -234,7 +304,7 @@ final class ParallelDeliveries<E> {
             return Mono.error(unreadable);
         }
         return failureTimeout.isGivingUp() || withoutKey != null
-                ? Mono.delay(ConsumerWorker.POLL.plus(FETCH_PAUSE), timers).then()
+                ? worker.pause(ConsumerWorker.POLL.plus(FETCH_PAUSE))
                 : Mono.empty();
     }
 

@@ -3,12 +3,14 @@ package io.github.reactiveraft.tables.internal.client;
 import io.github.reactiveraft.tables.internal.protocol.DeliveryKey;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.scheduler.Scheduler;
+import reactor.util.context.ContextView;
 
 /**
  * The effects that are running in one process. A command with the id of one of them belongs to that delivery, also if a
@@ -22,7 +24,25 @@ public final class RunningEffects {
     private static final RunningEffects OF_THIS_PROCESS = new RunningEffects();
 
     private final Map<Long, List<EffectContext>> byEventNumber = new ConcurrentHashMap<>();
+    final EffectThreads threads = new EffectThreads();
     private volatile boolean hasWarned;
+
+    /** Sets how many blocking calls the real process runs at a time. */
+    public static void limitThreads(int threadCount) {
+        OF_THIS_PROCESS.threads.limit(threadCount);
+    }
+
+    /** Whether a subscriber is a worker or one of its effects, wherever that worker was started. */
+    public static boolean isOfWorker(ContextView subscriber) {
+        return subscriber.hasKey(ConsumerWorker.class);
+    }
+
+    /** Whether a command that is subscribed to now belongs to an effect: by its context, its thread or its key. */
+    public static boolean ownsCommand(ContextView subscriber, Optional<String> key) {
+        return subscriber.hasKey(EffectContext.class)
+                || EffectThreads.ofThisThread() != null
+                || key.map(OF_THIS_PROCESS::find).isPresent();
+    }
 
     /** Those of the process that a client with this scheduler runs in. */
     static RunningEffects of(Scheduler timers) {

@@ -36,34 +36,38 @@ final class SerialDeliveries<E> {
                                         : Mono.empty()))
                 .then();
         Mono<Void> lost = Mono.delay(ConsumerWorker.RENEWAL, calls.timers)
-                .flatMap(due -> lease.renewing(acknowledge(false)).hasElement())
+                .flatMap(due -> lease.renewing(acknowledge(false))
+                        .hasElement()
+                        .doOnError(worker::report)
+                        .onErrorReturn(ConsumerWorker::mayPass, true))
                 .repeat()
                 .takeWhile(isHeld -> isHeld)
                 .then();
         return lease.during(Mono.firstWithSignal(lost, work), this::acknowledge)
-                .onErrorResume(
-                        Exceptions::isRetryExhausted,
-                        logged -> Mono.delay(BuiltIn.LEASE, calls.timers).then());
+                .onErrorResume(Exceptions::isRetryExhausted, logged -> worker.pause(BuiltIn.LEASE));
     }
 
     /** Acknowledges a page and fetches the next one in one call. Empty if the lease is lost. */
     private Mono<List<BuiltIn.Waiting>> nextPage(List<BuiltIn.Waiting> events) {
         List<Long> done = events.stream().map(BuiltIn.Waiting::number).toList();
         long last = done.get(done.size() - 1);
-        return lease.renewing(Mono.defer(() -> calls.submit(new BuiltIn.Settle(
+        return lease.renewing(Mono.defer(() -> worker.submitOwn(new BuiltIn.Settle(
                         worker.consumer.name(), lease.number, done, last, ConsumerWorker.PAGE_EVENTS, false))))
                 .map(BuiltIn.Batch::events);
     }
 
     /** Empty if the lease is lost. */
     private Mono<Boolean> acknowledge(boolean isRelease) {
-        return calls.submit(new BuiltIn.Acknowledge(worker.consumer.name(), lease.number, doneUpTo, isRelease))
+        return worker.submitOwn(new BuiltIn.Acknowledge(worker.consumer.name(), lease.number, doneUpTo, isRelease))
                 .filter(isHeld -> isHeld);
     }
 
     private Mono<Void> deliver(BuiltIn.Waiting event) {
         return Mono.fromSupplier(() -> worker.deliveryOf(event))
-                .flatMap(delivery -> worker.attempt(lease, event, delivery, false, () -> doneUpTo = event.number())
+                .flatMap(delivery -> Mono.defer(() -> worker.attempt(
+                                lease,
+                                new ConsumerWorker.Task<>(event, delivery, null, false),
+                                () -> doneUpTo = event.number()))
                         .retryWhen(Retry.backoff(EFFECT_RETRIES, Calls.PAUSE)
                                 .jitter(0)
                                 .scheduler(calls.timers)))

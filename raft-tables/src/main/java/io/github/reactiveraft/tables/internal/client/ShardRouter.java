@@ -2,6 +2,7 @@ package io.github.reactiveraft.tables.internal.client;
 
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.ReadMode;
+import io.github.reactiveraft.api.internal.CloseHooks;
 import io.github.reactiveraft.tables.Command;
 import io.github.reactiveraft.tables.Delivery;
 import io.github.reactiveraft.tables.DurableConsumer;
@@ -12,16 +13,20 @@ import io.github.reactiveraft.tables.Table;
 import io.github.reactiveraft.tables.Update;
 import io.github.reactiveraft.tables.internal.json.InvalidValueException;
 import io.github.reactiveraft.tables.internal.json.KeyType;
+import io.github.reactiveraft.tables.internal.json.OrderingKey;
 import io.github.reactiveraft.tables.internal.json.RowShardKey;
 import io.github.reactiveraft.tables.internal.json.ShardKey;
 import io.github.reactiveraft.tables.internal.protocol.RangeKeys;
 import io.github.reactiveraft.tables.internal.schema.Sharding;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
 import reactor.core.publisher.Flux;
@@ -104,14 +109,21 @@ public final class ShardRouter {
 
     /** It does not wait for a blocking call that goes on after its cancellation. */
     public Mono<Void> awaitHandOver() {
-        return Mono.defer(() -> {
-            List<Mono<Void>> handOvers =
-                    shards.stream().flatMap(shard -> shard.handOvers.underWay()).toList();
-            return handOvers.isEmpty()
-                    ? Mono.empty()
-                    : Mono.when(handOvers)
-                            .take(ConsumerLease.GRACE.plus(ConsumerWorker.CALL_TIMEOUT), shards.get(0).timers);
-        });
+        return Mono.defer(() -> Mono.firstWithSignal(
+                Mono.when(workers().map(ConsumerWorker::awaitHandOver).toList()),
+                Mono.delay(CloseHooks.LIMIT, shards.get(0).timers).then()));
+    }
+
+    /** Stops the workers of the consumers whose names are meant. */
+    public Mono<Void> stopWorkers(Predicate<String> isMeant, Duration grace) {
+        return Mono.defer(() -> Mono.when(workers()
+                .filter(worker -> isMeant.test(worker.consumer.name()))
+                .map(worker -> worker.stop(grace))
+                .toList()));
+    }
+
+    private Stream<ConsumerWorker<?>> workers() {
+        return shards.stream().flatMap(shard -> shard.workers.stream());
     }
 
     public <R> Mono<R> submit(Command<R> command, @Nullable String key) {
@@ -207,6 +219,7 @@ public final class ShardRouter {
             DurableConsumer<E> consumer,
             ConsumerWorker.@Nullable Parallelism<E> parallelism,
             Function<Delivery<E>, ? extends Publisher<?>> effect) {
+        OrderingKey.warnWithoutChoice(consumer);
         return FromShard.<Void>merge(
                         count(), shard -> new ConsumerWorker<>(shards.get(shard), consumer, parallelism, effect).run())
                 .then();

@@ -8,6 +8,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The field by which a consumer orders its events. It is a name and not a function, so that it can be found in the
@@ -15,10 +17,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OrderingKey {
 
+    private static final Logger LOG = LoggerFactory.getLogger(OrderingKey.class);
+
     private final boolean isSealed;
 
     /** The fields that lead to the key, in one of the records that can be an event. */
     private final List<RecordField> path;
+
+    /** The field of the key in each of those records, by its name. */
+    private final Map<String, RecordField> fields = new TreeMap<>();
 
     /** Throws {@link IllegalArgumentException} unless each event has this field, with the same type. */
     OrderingKey(Class<?> eventType, String dottedNames) {
@@ -26,9 +33,9 @@ public final class OrderingKey {
         List<RecordType> events =
                 TypeMapper.records(eventType).stream().map(TypeMapper::record).toList();
         path = pathIn(events.get(0), dottedNames);
+        events.forEach(event -> fields.put(event.name(), last(pathIn(event, dottedNames))));
         Map<String, String> types = new TreeMap<>();
-        events.forEach(event -> types.put(
-                event.name(), present(last(pathIn(event, dottedNames)).type()).name()));
+        fields.forEach((event, field) -> types.put(event, present(field.type()).name()));
         if (Set.copyOf(types.values()).size() > 1) {
             throw new IllegalArgumentException(
                     "'" + dottedNames + "' needs the same type in all events, but has " + types);
@@ -43,6 +50,21 @@ public final class OrderingKey {
             throw new IllegalArgumentException(
                     "The ordering key of the consumer " + consumer.name() + ": " + invalid.getMessage(), invalid);
         }
+    }
+
+    /** Warns if the consumer's key can be empty, and it has not chosen what that means. */
+    public static void warnWithoutChoice(DurableConsumer<?> consumer) {
+        if (consumer.isEmptyKeyOrdinary().isEmpty()
+                && of(consumer).filter(OrderingKey::canBeEmpty).isPresent()) {
+            LOG.warn(
+                    "consumer={} has the ordering key '{}', which can be empty or have its default. Such an event waits for all earlier ones, and holds up all later ones. Choose emptyKeyIsOrdinary() or emptyKeyIsBarrier()",
+                    consumer.name(),
+                    consumer.orderingKey().orElseThrow());
+        }
+    }
+
+    private boolean canBeEmpty() {
+        return fields.values().stream().anyMatch(field -> !field.isRequired());
     }
 
     private static List<RecordField> pathIn(RecordType event, String dottedNames) {
@@ -76,6 +98,12 @@ public final class OrderingKey {
         }
         return Optional.ofNullable(json)
                 .map(key -> Json.text(normalized(last(path).type(), key)));
+    }
+
+    /** The text of the default, for an event that lacks the field. Another record may have that value written out. */
+    public String defaultIn(byte[] event) {
+        RecordField field = isSealed ? fields.getOrDefault(Json.tagOf(event), last(path)) : last(path);
+        return Json.text(normalized(last(path).type(), field.fallbackJson()));
     }
 
     /** Releases may write one value in different ways. One that cannot be read equals none that can. */

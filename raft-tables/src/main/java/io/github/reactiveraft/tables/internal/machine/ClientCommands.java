@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** The commands that any client may send: those of the service, and some built-in ones. */
 public final class ClientCommands {
 
+    private static final Handler<Transaction> CLAIM = handler(BuiltIn.Claim.class, ConsumerCommands::claim);
     private static final Handler<Transaction> ACKNOWLEDGE =
             handler(BuiltIn.Acknowledge.class, ConsumerCommands::acknowledge);
     private static final Handler<Transaction> SETTLE = handler(BuiltIn.Settle.class, ConsumerCommands::settle);
@@ -26,7 +27,7 @@ public final class ClientCommands {
     private static final Handler<Transaction> TARGET = handler(BuiltIn.Target.class, (target, tx) -> null);
 
     private static final Map<String, Handler<Transaction>> BUILT_IN = Stream.of(
-                    handler(BuiltIn.Claim.class, ConsumerCommands::claim), ACKNOWLEDGE, SETTLE, REPORT, TARGET)
+                    CLAIM, ACKNOWLEDGE, SETTLE, REPORT, TARGET)
             .collect(Collectors.toUnmodifiableMap(Handler::name, handler -> handler));
 
     private ClientCommands() {}
@@ -41,9 +42,9 @@ public final class ClientCommands {
         return BUILT_IN.getOrDefault(name, definition.commands().get(name));
     }
 
-    /** Whether a command renews or releases the lease of a worker. */
+    /** Whether a command takes, renews or releases the lease of a worker. */
     static boolean keepsLease(String name) {
-        return name.equals(ACKNOWLEDGE.name()) || name.equals(SETTLE.name());
+        return name.equals(CLAIM.name()) || name.equals(ACKNOWLEDGE.name()) || name.equals(SETTLE.name());
     }
 
     static boolean takesKey(String name) {

@@ -41,6 +41,7 @@ final class CommandRunner {
             Import.class);
 
     private static final String COMMAND = "command ";
+    private static final String CONSUMER = "consumer ";
 
     private final Draft draft;
     private final ServiceState state;
@@ -123,7 +124,8 @@ final class CommandRunner {
         }
         String name = element.substring(element.indexOf(' ') + 1);
         boolean isDone = !element.startsWith(COMMAND) || timers.cancelAll(name);
-        if (element.startsWith("consumer ")) {
+        if (element.startsWith(CONSUMER)) {
+            DeliveryKeys.renewSource(draft, name);
             new FailedWork(draft, timers, migrations).unlistEvents(name);
         }
         if (isDone) {
@@ -144,6 +146,12 @@ final class CommandRunner {
         }
         if (!isNew && !binding.additions().isEmpty()) {
             draft.bind(binding.schema().withAdditions(binding.additions()));
+            // A leader that has dropped a former consumer of this name may not have renewed its source.
+            binding.additions().keySet().stream()
+                    .filter(element -> element.startsWith(CONSUMER))
+                    .map(element -> element.substring(CONSUMER.length()))
+                    .filter(new KeptKeys(draft)::knowsSourceOf)
+                    .forEach(consumer -> DeliveryKeys.renewSource(draft, consumer));
         }
         Schema schema = state.binding().schema();
         if (!isNew

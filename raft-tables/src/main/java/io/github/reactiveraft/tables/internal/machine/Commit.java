@@ -51,7 +51,9 @@ public final class Commit {
     }
 
     private void keepForConsumers(PendingTransaction transaction, PendingTransaction.Emission event, long number) {
-        for (Definition.Outbox outbox : state.definition().outboxes().values()) {
+        for (Map.Entry<String, Definition.Outbox> consumer :
+                state.definition().outboxes().entrySet()) {
+            Definition.Outbox outbox = consumer.getValue();
             if (outbox.event().equals(event.type()) && !state.scope().hides(outbox.element())) {
                 TableDefinition table = state.definition().table(outbox.table());
                 long distance = outbox.hasKey() && DeliveryKeys.hasSources(state)
@@ -60,7 +62,7 @@ public final class Commit {
                 BuiltIn.Waiting waiting = new BuiltIn.Waiting(
                         number,
                         DeliveryWindow.indexToPass(state.position().index(), distance),
-                        DeliveryKeys.stampOf(state, number),
+                        DeliveryKeys.stampOf(state, consumer.getKey(), number),
                         Json.text(ValueChunks.join(event.json())));
                 byte[] key = table.keys().encode(number);
                 StoredRow row = table.row(key, table.values().encode(waiting, Scope.LENIENT), SortedRows.NEVER);

@@ -31,6 +31,9 @@ final class ConsumerCommands {
     /** Of one consumer. If the other system is down, all events of the window fail. */
     private static final int LISTED_EVENTS = 100;
 
+    /** At least what surrounds an event in a result, or the events as a whole. */
+    private static final int ENVELOPE_BYTES = 110;
+
     private ConsumerCommands() {}
 
     /** The number of the first event in an outbox. */
@@ -55,6 +58,9 @@ final class ConsumerCommands {
                 || tx.get(OwnTables.LEASES, claim.consumer()).isPresent()) {
             return null;
         }
+        if (((PendingTransaction) tx).state.log().isPresent()) {
+            unlist(claim.consumer(), number -> tx.get(outbox.get(), number).isEmpty(), tx);
+        }
         List<BuiltIn.Waiting> events = eventsAfter(0, BATCH_EVENTS, outbox.get(), tx);
         return events.isEmpty()
                 ? null
@@ -67,20 +73,53 @@ final class ConsumerCommands {
         long last = oldest(own.data(own.state.definition().table(outbox))).orElse(0) + BuiltIn.DELIVERY_WINDOW - 1;
         return limit < 1 || number >= last
                 ? List.of()
-                : tx.page(outbox, Range.all().from(number + 1).upTo(last), limit).rows().stream()
-                        .map(Row::value)
-                        .toList();
+                : fitting(
+                        tx.page(outbox, Range.all().from(number + 1).upTo(last), limit).rows().stream()
+                                .map(Row::value)
+                                .toList(),
+                        own.state.resultBytes,
+                        1);
+    }
+
+    /** The first events that fit into a result of this size, but no fewer than the given number. */
+    private static List<BuiltIn.Waiting> fitting(List<BuiltIn.Waiting> events, int resultBytes, int leastCount) {
+        long byteCount = ENVELOPE_BYTES;
+        int count = 0;
+        for (BuiltIn.Waiting event : events) {
+            byteCount += ENVELOPE_BYTES + escapedBytes(event.json());
+            if (byteCount > resultBytes && count >= leastCount) {
+                break;
+            }
+            count++;
+        }
+        return events.subList(0, count);
+    }
+
+    /** At least the size of some JSON as a string within other JSON. */
+    private static int escapedBytes(String json) {
+        int byteCount = 0;
+        for (int i = 0; i < json.length(); i++) {
+            char next = json.charAt(i);
+            byteCount += next < ' ' || next > '~' ? 6 : next == '"' || next == '\\' ? 2 : 1;
+        }
+        return byteCount;
     }
 
     static void report(BuiltIn.Report report, Transaction tx) {
         Optional<BuiltIn.Waiting> event =
                 outbox(report.consumer(), tx).flatMap(outbox -> tx.get(outbox, report.number()));
-        if (event.isEmpty() || !tx.get(OwnTables.LEASES, report.consumer()).equals(Optional.of(report.lease()))) {
+        Optional<Long> lease = tx.get(OwnTables.LEASES, report.consumer());
+        boolean isCurrent = event.isPresent() && lease.equals(Optional.of(report.lease()));
+        // The call for an event that an operator has retried or discarded may still keep all workers out.
+        boolean keepsOthersOut =
+                BuiltIn.Failed.holdsUpOthers(report.cause()) && lease.equals(Optional.of(revoked(report.lease())));
+        if (!isCurrent && !keepsOthersOut) {
             return;
         }
         String id = FailedWork.eventPrefix(report.consumer()) + report.number();
+        int mostListed = BuiltIn.Failed.holdsUpOthers(report.cause()) ? 2 * LISTED_EVENTS : LISTED_EVENTS;
         if (tx.get(OwnTables.FAILED, id).isEmpty()
-                && tx.count(OwnTables.FAILED, failedEvents(report.consumer())) >= LISTED_EVENTS) {
+                && tx.count(OwnTables.FAILED, failedEvents(report.consumer())) >= mostListed) {
             return;
         }
         long since = tx.get(OwnTables.FAILED, id)
@@ -93,7 +132,8 @@ final class ConsumerCommands {
                         id,
                         since,
                         BuiltIn.Failed.shortened(report.cause()),
-                        BuiltIn.Failed.shortened(event.get().json()),
+                        BuiltIn.Failed.shortened(
+                                event.map(BuiltIn.Waiting::json).orElse("null")),
                         FailedWork.EVENT_KEYS.encode(report.number()),
                         0));
     }
@@ -155,9 +195,14 @@ final class ConsumerCommands {
                         outbox.table(), Range.all().from(asked.after() + 1))
                 .takeWhile(event -> event.number() - oldest < DeliveryWindow.of(event.index()))
                 .iterator();
-        List<BuiltIn.Waiting> events = page(allowed, asked.limit());
-        return new BuiltIn.WaitingPage(
-                oldest, page(again.iterator(), asked.again().size()), events, allowed.hasNext());
+        List<BuiltIn.Waiting> later = page(allowed, asked.limit());
+        int share = state.resultBytes / 2;
+        List<BuiltIn.Waiting> known =
+                fitting(page(again.iterator(), asked.again().size()), share, 1);
+        // A single event may take more than its share.
+        boolean hasRoom = fitting(known, share, 0).size() == known.size();
+        List<BuiltIn.Waiting> events = hasRoom ? fitting(later, share, known.isEmpty() ? 1 : 0) : List.of();
+        return new BuiltIn.WaitingPage(oldest, known, events, allowed.hasNext() || events.size() < later.size());
     }
 
     private static List<BuiltIn.Waiting> page(Iterator<BuiltIn.Waiting> events, int limit) {

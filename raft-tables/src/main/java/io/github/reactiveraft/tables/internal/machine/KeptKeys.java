@@ -162,6 +162,19 @@ record KeptKeys(Draft draft) {
                 || draft.state.data(OwnTables.KEYS.name()).get(rowKey) != null;
     }
 
+    /** Whether this group has kept or forgotten a key with the present source of a consumer. */
+    boolean knowsSourceOf(String consumer) {
+        byte[] source = hash(DeliveryKeys.sourceOf(draft.state, consumer), HASH_BYTES);
+        KeyRange all = KeyRange.ALL.after(source).upTo(Json.concat(source, bytesOf(Long.MAX_VALUE)));
+        return pinned().get(source) != null
+                || pinned().select(all).iterator().hasNext()
+                || draft.state
+                        .data(OwnTables.KEYS.name())
+                        .select(all)
+                        .iterator()
+                        .hasNext();
+    }
+
     /** A worker has acknowledged events. */
     void unpinAcknowledged(String consumer) {
         String source = pinned().size() == 0 ? "" : DeliveryKeys.sourceOf(draft.state, consumer);

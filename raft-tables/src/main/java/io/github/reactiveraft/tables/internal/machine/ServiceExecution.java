@@ -44,6 +44,7 @@ final class ServiceExecution implements LeaderExecution, RoomCheck {
     private volatile long compactionIndex;
     private volatile long byteCount;
     private volatile long heapLimit = Long.MAX_VALUE;
+    private volatile int resultBytes = Integer.MAX_VALUE;
 
     ServiceExecution(
             Definition definition,
@@ -86,6 +87,11 @@ final class ServiceExecution implements LeaderExecution, RoomCheck {
                     ? new RaftException.Unavailable(TOO_LARGE_TEXT)
                     : new RaftException.Rejected(TOO_LARGE_TEXT, null);
         }
+    }
+
+    @Override
+    public void limitResults(int limit) {
+        resultBytes = limit;
     }
 
     /** A request or an answer is copied about as often as a transaction. */
@@ -189,6 +195,7 @@ final class ServiceExecution implements LeaderExecution, RoomCheck {
 
         DraftBatch(ServiceState drafted) {
             this.drafted = drafted;
+            drafted.resultBytes = resultBytes;
             this.capacity = new Capacity(drafted, budget, heapLimit, ServiceExecution.this::heapBytes);
             this.binding = drafted.binding();
             this.log = drafted.log();

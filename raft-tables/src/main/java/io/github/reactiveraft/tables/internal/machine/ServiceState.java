@@ -45,6 +45,9 @@ public final class ServiceState {
     private long byteCount;
     private long heapBytes;
 
+    /** The largest result that reaches a client. Only a draft has a limit, because members may differ in it. */
+    int resultBytes = Integer.MAX_VALUE;
+
     private volatile boolean isTouched;
 
     private final TablePlace place;

@@ -2,6 +2,7 @@ package io.github.reactiveraft.tables.internal.machine;
 
 import io.github.reactiveraft.api.session.ApplicationSwitch;
 import io.github.reactiveraft.api.session.LibraryFeature;
+import io.github.reactiveraft.tables.Range;
 import io.github.reactiveraft.tables.Table;
 import io.github.reactiveraft.tables.internal.json.Elements;
 import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
@@ -26,6 +27,9 @@ import java.util.stream.Stream;
  * @param version the command version in force
  */
 record ServiceStatus(ServiceState state, int version, Supplier<String> whyCommandsAreLogged) {
+
+    /** Of those that hold up others, the report names so many. */
+    private static final int NAMED_EVENTS = 3;
 
     BuiltIn.Backlog backlog(String consumer) {
         Definition.Outbox outbox = state.definition().outboxes().get(consumer);
@@ -112,6 +116,11 @@ record ServiceStatus(ServiceState state, int version, Supplier<String> whyComman
             figures.put("backlog " + name, size(outbox.table()));
             figures.put("bytes events for " + name, bytes(outbox.table()));
         });
+        new StateView(state, true)
+                .values(OwnTables.FAILED, Range.all().startingWith(FailedWork.EVENT))
+                .filter(failed -> BuiltIn.Failed.holdsUpOthers(failed.cause()))
+                .limit(NAMED_EVENTS)
+                .forEach(failed -> figures.put("holds-up " + failed.id() + ": " + failed.cause(), failed.time()));
         figures.put("bytes timers", bytes(OwnTables.TIMERS));
         figures.put(
                 "bytes idempotency keys",

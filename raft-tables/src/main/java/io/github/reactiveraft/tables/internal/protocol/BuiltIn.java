@@ -162,7 +162,15 @@ public final class BuiltIn {
      */
     public record Failed(String id, long time, String cause, String work, byte[] key, long hash) {
 
+        /** A worker begins the cause with this if an event holds up more than its own key. */
+        public static final String HOLDS_UP = "It holds up ";
+
         private static final int CAUSE_LENGTH = 300;
+
+        /** Whether a cause has the mark {@link #HOLDS_UP}. */
+        public static boolean holdsUpOthers(String cause) {
+            return cause.startsWith(HOLDS_UP);
+        }
 
         /** As much of a cause as is kept. */
         public static String shortened(String cause) {

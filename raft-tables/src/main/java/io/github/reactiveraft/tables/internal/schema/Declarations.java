@@ -137,6 +137,7 @@ public final class Declarations {
         Definition.Outbox outbox = Definition.Outbox.of(
                 name, event(consumer.eventType()), OrderingKey.of(consumer).isPresent());
         Names.putOnce(outboxes, name, outbox, "consumers");
+        OrderingKey.warnWithoutChoice(consumer);
         own(outbox.table(), outbox.element());
     }
 

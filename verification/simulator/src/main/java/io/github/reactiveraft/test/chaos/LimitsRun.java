@@ -104,10 +104,7 @@ final class LimitsRun {
         new Convergence(cluster, machines, members -> clients.untilServed()).check();
         // A member that is lost for good holds the rollback up.
         if (!finishes(clients.recovery(!isMigrated || machines.trusted().size() == cluster.size()))) {
-            Finding late = Finding.progress("The recovery did not finish in " + RECOVERY + ". " + clients.lastNews());
-            throw clients.hasFirstEventsOfMoreThan(plan.limits().entryBytes())
-                    ? late.expectedAs(KnownLimit.BACKLOG_EXCEEDS_ENTRY_LIMIT)
-                    : late;
+            throw Finding.progress("The recovery did not finish in " + RECOVERY + ". " + clients.lastNews());
         }
     }
 

@@ -26,12 +26,6 @@ import reactor.core.scheduler.Scheduler;
 /** The customers, the workers and the operator of {@link Orders}. */
 final class OrderClients {
 
-    /** The events that a worker gets with its lease. */
-    private static final int CLAIMED_EVENT_COUNT = 100;
-
-    /** As JSON, with its number, index and time. */
-    private static final int SMALLEST_EVENT_BYTES = 84;
-
     private static final int ACCOUNTS = 8;
     private static final Duration PAUSE = Duration.ofMillis(500);
 
@@ -45,7 +39,6 @@ final class OrderClients {
     private final Simulation simulation;
     private String lastFailure = "";
     private String lastStatus = "";
-    private long waitingCount;
     private int orderCount;
     private boolean isProviderDown;
 
@@ -64,11 +57,6 @@ final class OrderClients {
 
     String lastNews() {
         return "Last failure: " + lastFailure + ". Last status: " + lastStatus;
-    }
-
-    /** Whether, by the last status, the events that a worker would get with its lease take more than so many bytes. */
-    boolean hasFirstEventsOfMoreThan(int byteCount) {
-        return Math.min(waitingCount, CLAIMED_EVENT_COUNT) * SMALLEST_EVENT_BYTES > byteCount;
     }
 
     void providerIsDown(boolean isDown) {
@@ -138,7 +126,6 @@ final class OrderClients {
         return Mono.defer(() -> any().read(new BuiltIn.GetStatus()))
                 .onErrorComplete(RaftException.class)
                 .publishOn(world)
-                .doOnNext(status -> waitingCount = status.consumers().getOrDefault(Orders.PAYMENTS.name(), 0L))
                 .doOnNext(status ->
                         lastStatus = List.of(status.pending(), status.tables(), status.consumers(), status.usedBytes())
                                 .toString());

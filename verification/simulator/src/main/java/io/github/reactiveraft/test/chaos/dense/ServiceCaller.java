@@ -114,8 +114,11 @@ final class ServiceCaller implements Workload.Application {
 
     /** A worker stops now and then, so that another one takes over. */
     private Mono<Void> work() {
-        return client.consume(ChainService.COPIER, DensePlan.any(callers.random(), 4, 64), this::copy)
-                .take(Duration.ofMillis(callers.random().nextLong(2_000, 20_000)), callers.timers());
+        Mono<Void> work = client.consume(ChainService.COPIER, DensePlan.any(callers.random(), 4, 64), this::copy);
+        Duration life = Duration.ofMillis(callers.random().nextLong(2_000, 20_000));
+        return callers.oneIn(2)
+                ? work.take(life, callers.timers())
+                : work.or(Mono.delay(life, callers.timers()).then(client.stopWorkers(Duration.ofSeconds(5))));
     }
 
     private Mono<Link> copy(Delivery<ChainService.Booked> delivery) {

@@ -42,11 +42,6 @@ public enum KnownLimit {
     SWITCH_NEEDS_ALL_MEMBERS("A new command version or feature level comes into force only when every member has said"
             + " that it supports it, so a member that cannot answer holds it up."),
 
-    /** The condition: a consumer does not catch up, and its first 100 events take more than {@code entryBytes}. */
-    BACKLOG_EXCEEDS_ENTRY_LIMIT("A worker gets up to 100 events or 1 MiB with its lease, whatever the limit for results"
-            + " is. If that is lower, the result is lost each time, and the consumer stands still without a warning. It"
-            + " should get fewer events."),
-
     /** The condition: hosts do not converge, and a replica has a log file of which no sector can be read. */
     WHOLE_FILE_UNREADABLE(
             "A file of which nothing can be read is taken for a failed device, whose data may be back later."

@@ -1,0 +1,137 @@
+package io.github.reactiveraft.tables.internal.client;
+
+import io.github.reactiveraft.api.session.BlockingCalls;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import reactor.core.Disposable;
+import reactor.core.Exceptions;
+import reactor.core.publisher.Mono;
+import reactor.core.publisher.Sinks;
+import reactor.core.scheduler.Scheduler;
+import reactor.core.scheduler.Schedulers;
+
+/** One attempt at an effect, which ends only when its blocking calls have returned too. For any thread. */
+public final class EffectAttempt {
+
+    final EffectContext context;
+
+    /** Lists the event as one that holds up a handover. */
+    final Mono<Void> report;
+
+    private final Calls calls;
+    private final BlockingCalls blockingCalls;
+    private final Sinks.Empty<Void> cancelled = Sinks.empty();
+
+    /** Its first calls, for as long as none has started. */
+    private final List<EffectThreads.Call> unstarted = new ArrayList<>(0);
+
+    private boolean hasStartedCall;
+    private volatile boolean isOver;
+
+    EffectAttempt(Calls calls, EffectContext context, Mono<Void> report) {
+        this.calls = calls;
+        this.context = context;
+        this.report = report;
+        this.blockingCalls = new BlockingCalls(this::onCallStarts, Threads::new, calls.timers);
+    }
+
+    /** Runs a call on a thread of the subscriber's effect, even if the guard of a recipe lies in between. */
+    public static <T> Mono<T> blocking(Callable<? extends @Nullable T> call) {
+        String withoutEffect = "DurableConsumer.blocking is not in an effect: return it as a part of the effect's Mono";
+        return Mono.deferContextual(subscriber -> {
+            EffectAttempt attempt = subscriber.getOrDefault(EffectAttempt.class, null);
+            return attempt == null
+                    ? BlockingCalls.<T>call(call, withoutEffect)
+                    : BlockingCalls.<T>call(() -> EffectThreads.within(attempt.context, call), withoutEffect)
+                            .contextWrite(attempt.blockingCalls::enclose);
+        });
+    }
+
+    /** Emits true if the effect has succeeded, and false if it was cancelled. */
+    Mono<Boolean> run(Mono<Void> effect) {
+        Mono<Void> callsReturned = Mono.defer(() -> {
+            isOver = true;
+            return blockingCalls.running().orElse(Mono.empty());
+        });
+        calls.runningEffects.add(context);
+        return Mono.firstWithSignal(
+                        cancelled.asMono().thenReturn(false),
+                        effect.contextWrite(
+                                        outer -> blockingCalls.enclose(outer).put(EffectAttempt.class, this))
+                                .thenReturn(true))
+                // Without hide(), Reactor would throw an error that it considers fatal.
+                .onErrorResume(failure ->
+                        callsReturned.then(Mono.<Boolean>error(failure).hide()))
+                .delayUntil(hasSucceeded -> callsReturned)
+                .doOnTerminate(() -> calls.runningEffects.remove(context));
+    }
+
+    private synchronized void onCallStarts() {
+        if (isOver) {
+            throw new IllegalStateException("The effect has ended, so its blocking call does not start");
+        }
+        hasStartedCall = true;
+        unstarted.clear();
+    }
+
+    /** False once the effect has signalled or was cancelled, although its blocking calls may go on. */
+    boolean isCancellable() {
+        return !isOver;
+    }
+
+    void cancel() {
+        // It fails only if another thread has cancelled it.
+        var unused = cancelled.tryEmitEmpty();
+    }
+
+    /**
+     * Ends the attempt if its first blocking call is still waiting for a thread. It gets no error, which it might catch
+     * and take for a reason to undo something.
+     */
+    void withdrawUnlessBegun() {
+        boolean isWithdrawn;
+        synchronized (this) {
+            isWithdrawn = calls.runningEffects.threads.withdraw(unstarted);
+        }
+        if (isWithdrawn) {
+            cancel();
+        }
+    }
+
+    private synchronized Disposable startCall(Runnable task) {
+        EffectThreads.Call call = calls.runningEffects.threads.start(Schedulers.onSchedule(task), calls.timers);
+        if (!hasStartedCall) {
+            unstarted.add(call);
+        }
+        return call;
+    }
+
+    private final class Threads implements Scheduler, Scheduler.Worker {
+
+        @Override
+        public Disposable schedule(Runnable task) {
+            return startCall(task);
+        }
+
+        @Override
+        public Disposable schedule(Runnable task, long delay, TimeUnit unit) {
+            throw Exceptions.failWithRejectedNotTimeCapable();
+        }
+
+        @Override
+        public Disposable schedulePeriodically(Runnable task, long delay, long period, TimeUnit unit) {
+            throw Exceptions.failWithRejectedNotTimeCapable();
+        }
+
+        @Override
+        public Worker createWorker() {
+            return this;
+        }
+
+        @Override
+        public void dispose() {}
+    }
+}

@@ -1,0 +1,196 @@
+package io.github.reactiveraft.tables.internal.client;
+
+import java.net.InetAddress;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import reactor.core.Disposable;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Scheduler;
+import reactor.core.scheduler.Schedulers;
+
+/**
+ * The threads for the blocking calls of one process's effects. Each call gets its own, so that none waits behind one
+ * that hangs, until the limit is reached. For any thread.
+ */
+final class EffectThreads {
+
+    private static final int DEFAULT_LIMIT = 2_048;
+    private static final Executor REAL = new ThreadPoolExecutor(
+            0, Integer.MAX_VALUE, 1, TimeUnit.MINUTES, new SynchronousQueue<>(), EffectThread::new);
+
+    /** Looking up the name of the host may block. */
+    private static final Mono<String> PROCESS = Mono.fromCallable(
+                    () -> InetAddress.getLocalHost().getHostName())
+            .onErrorReturn("an unknown host")
+            .map(host -> "process " + ProcessHandle.current().pid() + " on " + host)
+            .subscribeOn(Schedulers.fromExecutor(REAL))
+            .cache();
+
+    /** Bounded by the concurrency of the workers, and by the calls that one effect makes at a time. */
+    private final Set<Call> waiting = new LinkedHashSet<>();
+
+    private int limit = DEFAULT_LIMIT;
+    private int busyCount;
+
+    private static final class EffectThread extends Thread {
+
+        private @Nullable EffectContext effect;
+
+        EffectThread(Runnable task) {
+            super(null, task, "raft-effects", 0, false);
+            setDaemon(true);
+        }
+    }
+
+    /** Runs a blocking call of an effect, whose commands leave its Reactor context by a {@code block()}. */
+    static <T> @Nullable T within(EffectContext effect, Callable<? extends @Nullable T> call) throws Exception {
+        if (!(Thread.currentThread() instanceof EffectThread own)) {
+            return call.call();
+        }
+        own.effect = effect;
+        try {
+            return call.call();
+        } finally {
+            own.effect = null;
+        }
+    }
+
+    /** The effect whose blocking call this thread is running. */
+    static @Nullable EffectContext ofThisThread() {
+        return Thread.currentThread() instanceof EffectThread own ? own.effect : null;
+    }
+
+    /** Names the process for an operator. A simulation must not depend on where it runs. */
+    static Mono<String> processOf(Scheduler timers) {
+        return timers instanceof SkippingScheduler ? Mono.just("a simulated process") : PROCESS;
+    }
+
+    void limit(int threadCount) {
+        synchronized (this) {
+            limit = threadCount;
+        }
+        for (Call next = next(0); next != null; next = next(0)) {
+            begin(next);
+        }
+    }
+
+    /** Runs a task at once, or when it is its turn. Throws if the system cannot start a thread. */
+    Call start(Runnable task, Scheduler timers) {
+        Call call = new Call(task, timers instanceof SkippingScheduler simulated ? simulated.effectThreads() : null);
+        synchronized (this) {
+            if (busyCount >= limit) {
+                waiting.add(call);
+                return call;
+            }
+            busyCount++;
+        }
+        begin(call);
+        return call;
+    }
+
+    /** If all of these calls are waiting for a thread, none of them will start. */
+    synchronized boolean withdraw(List<Call> calls) {
+        boolean areWaiting = !calls.isEmpty() && waiting.containsAll(calls);
+        if (areWaiting) {
+            calls.forEach(waiting::remove);
+        }
+        return areWaiting;
+    }
+
+    private void begin(Call first) {
+        try {
+            Executor threads = first.simulated == null ? REAL : first.simulated::schedule;
+            threads.execute(() -> work(first));
+        } catch (RejectedExecutionException | OutOfMemoryError noThread) {
+            synchronized (this) {
+                busyCount--;
+            }
+            throw new RejectedExecutionException(
+                    "No thread can be started for a blocking call: lower DurableConsumer.limitBlockingThreads",
+                    noThread);
+        }
+    }
+
+    private void work(Call first) {
+        Call call = first;
+        try {
+            for (; call != null; call = next(1)) {
+                call.run();
+            }
+        } finally {
+            Call afterError = call == null ? null : next(1);
+            if (afterError != null) {
+                begin(afterError);
+            }
+        }
+    }
+
+    /** Gives places back, and takes one for the first call that waits. */
+    private synchronized @Nullable Call next(int freedCount) {
+        busyCount -= freedCount;
+        if (waiting.isEmpty() || busyCount >= limit) {
+            return null;
+        }
+        Call first = waiting.iterator().next();
+        waiting.remove(first);
+        busyCount++;
+        return first;
+    }
+
+    /** Disposing of it interrupts its thread, if that is a real one. */
+    final class Call implements Disposable {
+
+        private final Runnable task;
+        private final @Nullable Scheduler simulated;
+        private @Nullable Thread thread;
+        private boolean isDisposed;
+
+        private Call(Runnable task, @Nullable Scheduler simulated) {
+            this.task = task;
+            this.simulated = simulated;
+        }
+
+        private void run() {
+            synchronized (this) {
+                if (isDisposed) {
+                    return;
+                }
+                thread = simulated == null ? Thread.currentThread() : null;
+            }
+            try {
+                task.run();
+            } finally {
+                leaveThread();
+            }
+        }
+
+        private synchronized void leaveThread() {
+            if (thread != null) {
+                thread = null;
+                // The interruption must not reach the next call.
+                Thread.interrupted();
+            }
+        }
+
+        @Override
+        public void dispose() {
+            synchronized (EffectThreads.this) {
+                waiting.remove(this);
+            }
+            synchronized (this) {
+                isDisposed = true;
+                if (thread != null && !thread.equals(Thread.currentThread())) {
+                    thread.interrupt();
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,111 @@
+package io.github.reactiveraft.tables.internal.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.reactiveraft.tables.Delivery;
+import io.github.reactiveraft.tables.DurableConsumer;
+import io.github.reactiveraft.tables.ServiceClient;
+import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import reactor.core.publisher.Mono;
+import reactor.test.scheduler.VirtualTimeScheduler;
+import reactor.util.context.Context;
+
+/** Blocking calls on real threads. */
+@Timeout(60)
+class EffectThreadsTest {
+
+    record Order(int customer) {}
+
+    private static final DurableConsumer<Order> MAILER =
+            DurableConsumer.of("mailer", Order.class).orderedBy("customer");
+
+    private final VirtualTimeScheduler time = VirtualTimeScheduler.create();
+    private final ScriptedGroup group = new ScriptedGroup();
+    private final ServiceClient client = ServiceClient.of(group, time);
+    private final Semaphore begun = new Semaphore(0);
+    private final CountDownLatch answer = new CountDownLatch(1);
+
+    @AfterEach
+    void restore() {
+        answer.countDown();
+        DurableConsumer.limitBlockingThreads(2_048);
+    }
+
+    private void consume(int eventCount, Function<Delivery<Order>, Mono<?>> effect) {
+        List<BuiltIn.Waiting> events = IntStream.rangeClosed(1, eventCount)
+                .mapToObj(n -> new BuiltIn.Waiting(n, 1, 1, "{\"customer\":" + n + "}"))
+                .toList();
+        group.inTurn(BuiltIn.GetBacklog.class, Mono.just(new BuiltIn.Backlog("event/Order", 1, 1, false, true, false)));
+        group.inTurn(BuiltIn.Claim.class, Mono.just(new BuiltIn.Batch(1, events)));
+        group.inTurn(BuiltIn.Settle.class, Mono.just(new BuiltIn.Batch(1, List.of())));
+        client.consume(MAILER, 1_000, effect).subscribe();
+    }
+
+    private Mono<?> call() {
+        return DurableConsumer.blocking(() -> {
+            begun.release();
+            answer.await();
+            return true;
+        });
+    }
+
+    /** Returns the release. */
+    private BuiltIn.Settle stopAndAnswer() {
+        CompletableFuture<Void> stopped =
+                client.stopWorkers(Duration.ofMinutes(1)).toFuture();
+        answer.countDown();
+        stopped.join();
+        List<BuiltIn.Settle> sent = group.received(BuiltIn.Settle.class);
+        return sent.get(sent.size() - 1);
+    }
+
+    @Test
+    void allCallsOfTheConcurrencyRunAtOnce() throws InterruptedException {
+        consume(300, delivery -> call());
+
+        begun.acquire(300);
+
+        assertThat(stopAndAnswer().done()).hasSize(300);
+    }
+
+    @Test
+    void callsThatWaitForAThreadNeitherStartNorSucceedAfterAStop() throws InterruptedException {
+        DurableConsumer.limitBlockingThreads(2);
+        consume(5, delivery -> call().then(call()).onErrorComplete());
+        begun.acquire(2);
+
+        BuiltIn.Settle last = stopAndAnswer();
+
+        assertThat(begun.availablePermits())
+                .as("the second calls of the two that ran")
+                .isEqualTo(2);
+        assertThat(last.done()).containsExactlyInAnyOrder(1L, 2L);
+        assertThat(last.release()).isTrue();
+    }
+
+    @Test
+    void commandsOutsideTheChainStillBelongToTheEffect() throws InterruptedException {
+        List<Boolean> owned = new CopyOnWriteArrayList<>();
+        BooleanSupplier ask = () -> owned.add(RunningEffects.ownsCommand(Context.empty(), Optional.empty()));
+        consume(1, delivery -> DurableConsumer.blocking(ask::getAsBoolean).then(call()));
+        begun.acquire();
+
+        ask.getAsBoolean();
+        stopAndAnswer();
+
+        assertThat(owned).containsExactly(true, false);
+    }
+}

@@ -1,0 +1,147 @@
+package io.github.reactiveraft.test.tables;
+
+import static io.github.reactiveraft.test.tables.Payouts.PAYMENTS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.reactiveraft.tables.Delivery;
+import io.github.reactiveraft.tables.DurableConsumer;
+import io.github.reactiveraft.tables.ServiceClient;
+import io.github.reactiveraft.test.RaftClusters;
+import io.github.reactiveraft.test.Seeds;
+import io.github.reactiveraft.test.sim.CodeTimes;
+import io.github.reactiveraft.test.tables.Payouts.Charge;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import reactor.core.publisher.Mono;
+
+/**
+ * Workers are stopped in order and replaced, while their effects take time, block and hang, and the leader is
+ * overloaded and answers slowly. No effect may be repeated or overlap with one of its key, no handover may pause the
+ * consumer for long, and a hanging call may hold up only its key.
+ */
+@Tag("slow")
+class WorkersChaosTest {
+
+    @Seeds(2)
+    void nothingIsRepeatedAndNobodyElseWaits(RaftClusters clusters) {
+        new Run(clusters).run();
+    }
+
+    @Tag("sweep")
+    @Seeds(100)
+    void withManySeeds(RaftClusters clusters) {
+        nothingIsRepeatedAndNobodyElseWaits(clusters);
+    }
+
+    private static final class Run {
+
+        private static final int HANG_MILLIS = 45_000;
+
+        private final RandomGenerator random;
+        private final Payouts site;
+        private final int concurrency;
+        private final List<String> violations = new ArrayList<>();
+        private final Map<String, Integer> running = new TreeMap<>();
+        private final Map<String, List<Integer>> paid = new TreeMap<>();
+        private int acceptedCount;
+        private int paidCount;
+        private long begunAt;
+
+        Run(RaftClusters clusters) {
+            random = new SplittableRandom(clusters.seed());
+            site = new Payouts(
+                    service -> clusters.simulated(service::machine, spec -> spec.codeTimes(CodeTimes.none())));
+            concurrency = random.nextInt(48, 128);
+        }
+
+        void run() {
+            ServiceClient working = start(0);
+            for (int restart = 1; restart <= 4; restart++) {
+                orderAtOnce(200, random.nextInt(3) == 0 ? 60 : 0);
+                site.advance(random.nextInt(1_500, 3_000));
+                working = replace(working, restart);
+            }
+            site.advance(60_000);
+            assertThat(paidCount).as("after the restarts").isEqualTo(acceptedCount);
+
+            int hangingCount = random.nextInt(1, 30);
+            IntStream.range(0, hangingCount).forEach(n -> order("hanging " + n, 0));
+            site.advance(2_000);
+            order("c0", random.nextInt(3_000, 6_000));
+            orderAtOnce(500, 30);
+            site.advance(38_000);
+            assertThat(paidCount).as("beside hanging calls").isEqualTo(acceptedCount - hangingCount);
+
+            site.advance(HANG_MILLIS);
+            assertThat(violations).isEmpty();
+            assertThat(paidCount).isEqualTo(acceptedCount).isEqualTo(site.orderCount());
+            site.cluster.drive(working.stopWorkers(Duration.ZERO)).block();
+        }
+
+        private ServiceClient start(int number) {
+            ServiceClient client = random.nextBoolean()
+                    ? site.client("w" + number)
+                    : ServiceClient.of(
+                            site.cluster.node(random.nextInt(1, 4)).raft().orElseThrow(), site.cluster.scheduler());
+            client.consume(PAYMENTS, concurrency, this::pay)
+                    .subscribe(null, failure -> violations.add(failure.toString()));
+            return client;
+        }
+
+        private ServiceClient replace(ServiceClient leaving, int number) {
+            ServiceClient next = start(number);
+            site.cluster.drive(leaving.stopWorkers(Duration.ofSeconds(20))).block();
+            long stoppedAt = site.millis();
+            order("c1", 0);
+            int waitingCount = acceptedCount - paidCount - running.size();
+            site.advance(2_000);
+            if (waitingCount > 0 && running.isEmpty() && begunAt < stoppedAt - 1_000) {
+                violations.add("No effect has begun within 2 s after handover " + number);
+            }
+            return next;
+        }
+
+        private void orderAtOnce(int count, int handlerMillis) {
+            for (int n = 0; n < count; n++) {
+                order(random.nextInt(50) == 0 ? "" : "c" + random.nextInt(150), handlerMillis);
+            }
+        }
+
+        private void order(String customer, int handlerMillis) {
+            site.order(customer, handlerMillis)
+                    .subscribe(null, failure -> violations.add(failure.toString()), () -> acceptedCount++);
+        }
+
+        private Mono<?> pay(Delivery<Charge> delivery) {
+            Charge charge = delivery.event();
+            String key = charge.customer().orElse("");
+            List<Integer> ofKey = paid.computeIfAbsent(key, first -> new ArrayList<>());
+            if (running.put(key, charge.number()) != null || ofKey.contains(charge.number())) {
+                violations.add(charge + " is repeated, or runs beside another of its key");
+            }
+            begunAt = site.millis();
+            int millis =
+                    key.startsWith("hanging") ? HANG_MILLIS : random.nextInt(200) == 0 ? 7_000 : random.nextInt(300);
+            Mono<?> call = key.startsWith("hanging") || random.nextBoolean()
+                    ? DurableConsumer.blocking(() -> block(millis))
+                    : site.after(millis);
+            return call.doOnSuccess(any -> {
+                running.remove(key);
+                ofKey.add(charge.number());
+                paidCount++;
+            });
+        }
+
+        private boolean block(int millis) {
+            site.cluster.spend(Duration.ofMillis(millis));
+            return true;
+        }
+    }
+}

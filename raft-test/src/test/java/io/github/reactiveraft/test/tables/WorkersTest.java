@@ -1,0 +1,335 @@
+package io.github.reactiveraft.test.tables;
+
+import static io.github.reactiveraft.test.tables.Payouts.PAYMENTS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import io.github.reactiveraft.api.RaftLimits;
+import io.github.reactiveraft.tables.Delivery;
+import io.github.reactiveraft.tables.DurableConsumer;
+import io.github.reactiveraft.tables.Service;
+import io.github.reactiveraft.tables.ServiceClient;
+import io.github.reactiveraft.tables.internal.json.OrderingKey;
+import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
+import io.github.reactiveraft.test.RaftCluster;
+import io.github.reactiveraft.test.RaftClusterSpec;
+import io.github.reactiveraft.test.sim.CodeTimes;
+import io.github.reactiveraft.test.tables.Payouts.Charge;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
+import reactor.core.Disposable;
+import reactor.core.publisher.Mono;
+
+/** What stops, slow answers, hanging calls and overload do to the workers of a consumer. */
+class WorkersTest {
+
+    private static final Duration GRACE = Duration.ofSeconds(20);
+
+    private final Payouts site = start(UnaryOperator.identity());
+    private final List<Integer> begun = new ArrayList<>();
+    private final List<Integer> paid = new ArrayList<>();
+
+    private static Payouts start(UnaryOperator<RaftClusterSpec> more) {
+        return new Payouts(service -> RaftCluster.simulated(
+                service::machine, spec -> more.apply(spec.seed(1).codeTimes(CodeTimes.none()))));
+    }
+
+    @AfterEach
+    void close() {
+        site.cluster.close();
+    }
+
+    private Mono<?> pay(Delivery<Charge> delivery, long millis) {
+        begun.add(delivery.event().number());
+        return site.after(millis).doOnNext(due -> paid.add(delivery.event().number()));
+    }
+
+    /** The first call for the first order blocks for so long, and ignores its cancellation. */
+    private Mono<?> hangOnce(Delivery<Charge> delivery, int seconds) {
+        return DurableConsumer.blocking(() -> {
+            int number = delivery.event().number();
+            if (begun.add(number) && begun.equals(List.of(1))) {
+                site.cluster.spend(Duration.ofSeconds(seconds));
+            }
+            return paid.add(number);
+        });
+    }
+
+    private ServiceClient work(String name, Function<Delivery<Charge>, Mono<?>> effect) {
+        ServiceClient client = site.client(name);
+        client.consume(PAYMENTS, 64, effect).subscribe();
+        return client;
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void orderlyStopAcknowledgesLongEffectsAndBeginsNoOthers(boolean isSerial) {
+        site.orderFor("ann", "ann", "ann");
+        ServiceClient leaving = site.client("w1");
+        CompletableFuture<Void> ended = leaving.consume(
+                        isSerial ? DurableConsumer.of("payments", Charge.class) : PAYMENTS,
+                        delivery -> pay(delivery, 12_000))
+                .toFuture();
+        site.advance(1_000);
+        work("w2", delivery -> pay(delivery, 0));
+
+        CompletableFuture<Void> stopped = leaving.stopWorkers(GRACE).toFuture();
+        site.advance(10_000);
+        assertThat(stopped).isNotDone();
+        site.advance(3_000);
+
+        assertThat(stopped).isCompleted();
+        assertThat(ended).isCompleted();
+        assertThat(begun).containsExactly(1, 2, 3);
+        assertThat(paid).containsExactly(1, 2, 3);
+        assertThat(site.failed()).isEmpty();
+    }
+
+    @Test
+    void effectThatEndsAfterTheGraceIsNotAcknowledged() {
+        site.orderFor("ann");
+        ServiceClient leaving = work("w1", delivery -> hangOnce(delivery, 7));
+        site.advance(1_000);
+
+        site.cluster.drive(leaving.stopWorkers(PAYMENTS, Duration.ofSeconds(1))).block();
+        assertThat(paid).isEmpty();
+        work("w2", delivery -> hangOnce(delivery, 0));
+        site.advance(20_000);
+
+        assertThat(paid).containsExactly(1, 1);
+    }
+
+    @Test
+    void workerThatStopsDuringItsClaimLeavesNoLease() {
+        site.orderFor("ann");
+        ServiceClient leaving = site.client("w1");
+        site.order("bob", 2_000).subscribe();
+        site.advance(100);
+        leaving.consume(PAYMENTS, 8, delivery -> Mono.never()).subscribe();
+        site.advance(1_000);
+
+        site.cluster.drive(leaving.stopWorkers(GRACE)).block();
+        work("w2", delivery -> pay(delivery, 0));
+        site.advance(1_500);
+
+        assertThat(paid).containsExactlyInAnyOrder(1, 2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void closeWaitsForTheHandOver(boolean isDisposed) {
+        site.orderFor("ann");
+        var raft = site.cluster.backgroundClient("w1");
+        Disposable worker = ServiceClient.of(raft, site.cluster.scheduler())
+                .consume(PAYMENTS, 8, delivery -> pay(delivery, 2_000))
+                .subscribe();
+        site.advance(1_000);
+        work("w2", delivery -> pay(delivery, 0));
+        if (isDisposed) {
+            worker.dispose();
+        }
+
+        site.cluster.drive(raft.close()).block();
+        site.advance(1_500);
+
+        assertThat(paid).containsExactly(1, 1);
+    }
+
+    @Test
+    void callThatHoldsUpAHandOverIsNamedAndDelaysTheCloseOnlyBriefly() {
+        site.orderFor("ann");
+        var raft = site.cluster.backgroundClient("w1");
+        ServiceClient leaving = ServiceClient.of(raft, site.cluster.scheduler());
+        leaving.consume(PAYMENTS, 8, delivery -> hangOnce(delivery, 3_600)).subscribe();
+        site.advance(1_000);
+
+        leaving.stopWorkers(Duration.ofHours(1)).subscribe();
+        site.advance(7_000);
+        CompletableFuture<Void> closed = raft.close().toFuture();
+        site.advance(8_100);
+
+        assertThat(closed).isCompleted();
+        assertThat(site.failed())
+                .singleElement()
+                .asString()
+                .contains("event/payments@1", "handover", "key \"ann\"", "simulated process");
+    }
+
+    @Test
+    void callForADiscardedEventIsNamedWhileItKeepsOthersOut() {
+        site.orderFor("ann");
+        work("w1", delivery -> hangOnce(delivery, 100));
+        site.advance(62_000);
+
+        site.cluster
+                .drive(site.shop.submit(new BuiltIn.DiscardFailed("event/payments@1")))
+                .block();
+        site.orderFor("bob");
+        site.advance(10_000);
+        assertThat(site.failed()).singleElement().asString().contains("handover", "key \"ann\"");
+        site.advance(45_000);
+
+        assertThat(paid).containsExactly(1, 2);
+        assertThat(site.failed()).isEmpty();
+    }
+
+    @Test
+    void slowAnswerCancelsNothing() {
+        site.orderFor("ann");
+        work("w1", delivery -> pay(delivery, 12_000));
+        site.advance(1_500);
+
+        site.cluster.drive(site.order("bob", 6_000)).block();
+        site.advance(20_000);
+
+        assertThat(begun).containsExactly(1, 2);
+        assertThat(paid).containsExactly(1, 2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {6, 8, 9, 15, 40})
+    void hangingCallHoldsUpOnlyItsKeyAfterASlowAnswer(int seconds) {
+        site.orderFor("ann", "ann");
+        work("w1", delivery -> hangOnce(delivery, 100));
+        site.advance(1_500);
+
+        site.order("bob", seconds * 1_000).onErrorComplete().subscribe();
+        site.advance(seconds * 1_000L + 25_000);
+        assertThat(paid).containsExactly(3);
+        site.advance(90_000);
+
+        assertThat(paid).startsWith(3, 1).endsWith(2);
+    }
+
+    @Test
+    void workerThatOnlyFailsKeepsItsLeaseWhileACallHangs() {
+        site.orderFor("ann", "bob", "eve");
+        long from = site.millis();
+        work(
+                "w1",
+                delivery -> DurableConsumer.blocking(() -> {
+                    boolean isBroken = delivery.event().number() <= 3;
+                    boolean hangs = delivery.event().number() == 1 && site.millis() - from > 25_000;
+                    site.cluster.spend(Duration.ofSeconds(hangs ? 3_600 : isBroken ? 4 : 0));
+                    if (isBroken) {
+                        throw new IllegalStateException("The bank is down");
+                    }
+                    return paid.add(delivery.event().number());
+                }));
+        site.advance(60_000);
+
+        site.orderFor("joe");
+        site.advance(8_000);
+
+        assertThat(paid).containsExactly(4);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"alone", "shared", "follower"})
+    void workerKeepsUpWhileOrdersWaitLongerThanALease(String where) {
+        ServiceClient client = switch (where) {
+            case "alone" -> site.client("w1");
+            case "shared" -> site.shop;
+            default -> ServiceClient.of(site.cluster.followers().get(0).raft().orElseThrow(), site.cluster.scheduler());
+        };
+        AtomicInteger accepted = new AtomicInteger();
+        for (int order = 0; order < 3_000; order++) {
+            site.order("c" + order, 10)
+                    .doOnSuccess(none -> accepted.incrementAndGet())
+                    .onErrorComplete()
+                    .subscribe();
+            site.advance(order % 20 == 0 ? 5 : 0);
+        }
+
+        client.consume(PAYMENTS, 64, delivery -> pay(delivery, 50)).subscribe();
+        site.advance(20_000);
+
+        assertThat(accepted.get()).isBetween(1_000, 2_200);
+        assertThat(paid).hasSizeGreaterThan(accepted.get() - 200).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void backlogAboveTheLimitForResultsIsDelivered() {
+        Payouts small = start(spec ->
+                spec.settings(settings -> settings.limits(RaftLimits.defaults().withEntryBytes(4_096))));
+        for (int order = 0; order < 300; order++) {
+            small.orderFor("c" + order % 3);
+        }
+
+        small.shop
+                .consume(
+                        PAYMENTS,
+                        8,
+                        delivery -> Mono.just(paid.add(delivery.event().number())))
+                .subscribe();
+        small.advance(5_000);
+        small.cluster.close();
+
+        assertThat(paid).hasSize(300).doesNotHaveDuplicates();
+    }
+
+    private Mono<?> payUnlessBlocked(Delivery<Charge> delivery) {
+        return delivery.event().customer().equals(Optional.of("blocked"))
+                ? Mono.error(new IllegalStateException("The card is blocked"))
+                : pay(delivery, delivery.event().number() == 2 ? 500 : 0);
+    }
+
+    @Test
+    void ordinaryEmptyKeyKeepsOnlyItsOwnOrder() {
+        site.orderFor("blocked", "", "", "ann");
+
+        work("w1", this::payUnlessBlocked);
+        site.advance(2_000);
+
+        assertThat(paid).containsExactly(4, 2, 3);
+    }
+
+    @Test
+    void barrierIsNamedOnceItHoldsUpOthers() {
+        site.orderFor("blocked", "");
+        site.shop
+                .consume(PAYMENTS.emptyKeyIsBarrier(), 8, this::payUnlessBlocked)
+                .subscribe();
+        site.advance(12_000);
+        assertThat(site.failed()).map(BuiltIn.Failed::id).containsExactly("event/payments@1");
+
+        site.orderFor("ann");
+        site.advance(12_000);
+
+        assertThat(paid).isEmpty();
+        assertThat(site.failed()).last().asString().contains("event/payments@2", "barrier");
+    }
+
+    @Test
+    void keyThatCanBeEmptyNeedsAChoice() {
+        Logger logger = (Logger) LoggerFactory.getLogger(OrderingKey.class);
+        ListAppender<ILoggingEvent> lines = new ListAppender<>();
+        lines.start();
+        logger.setLevel(Level.WARN);
+        logger.addAppender(lines);
+        try {
+            DurableConsumer<Charge> open = DurableConsumer.of("open", Charge.class);
+            List.of(PAYMENTS, PAYMENTS.emptyKeyIsBarrier(), open.orderedBy("number"), open.orderedBy("customer"))
+                    .forEach(consumer -> Service.named("shop").consumer(consumer));
+        } finally {
+            logger.detachAppender(lines);
+            logger.setLevel(null);
+        }
+
+        assertThat(lines.list).singleElement().asString().contains("consumer=open", "emptyKeyIsOrdinary");
+    }
+}
