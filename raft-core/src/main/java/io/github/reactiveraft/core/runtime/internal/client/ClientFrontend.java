@@ -112,7 +112,7 @@ public final class ClientFrontend<C, Q, R> {
         }
         this.leaders = new LeaderLookup(settings, loop, publisher, this::refusal);
         this.proposals = new ProposalQueue<>(loop, settings.node(), settings.limits(), logTime);
-        proposals.letPass(validator::isUrgent);
+        proposals.letPass(validator::bypassesCommandQueues);
         this.batches = newBatches(group, validator::requireFitsAndValid, payloads);
         this.forwardedBatches = newBatches(group, validator::requireValid, PayloadCodec.OF_MEMBERS);
         this.forwarding = new LeaderForwarding(group, transport, publisher, loop::start);
