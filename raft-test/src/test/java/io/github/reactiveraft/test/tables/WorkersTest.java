@@ -24,8 +24,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,13 +39,13 @@ class WorkersTest {
 
     private static final Duration GRACE = Duration.ofSeconds(20);
 
-    private final Payouts site = start(UnaryOperator.identity());
+    private final Payouts site = start(spec -> {});
     private final List<Integer> begun = new ArrayList<>();
     private final List<Integer> paid = new ArrayList<>();
 
-    private static Payouts start(UnaryOperator<RaftClusterSpec> more) {
+    private static Payouts start(Consumer<RaftClusterSpec> more) {
         return new Payouts(service -> RaftCluster.simulated(
-                service::machine, spec -> more.apply(spec.seed(1).codeTimes(CodeTimes.none()))));
+                service::machine, spec -> more.accept(spec.seed(1).codeTimes(CodeTimes.none()))));
     }
 
     @AfterEach

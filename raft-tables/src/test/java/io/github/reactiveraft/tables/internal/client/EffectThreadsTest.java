@@ -9,11 +9,11 @@ import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -97,13 +97,13 @@ class EffectThreadsTest {
     }
 
     @Test
-    void commandsOutsideTheChainStillBelongToTheEffect() throws InterruptedException {
+    void commandsOutsideTheChainStillBelongToTheEffect() throws Exception {
         List<Boolean> owned = new CopyOnWriteArrayList<>();
-        BooleanSupplier ask = () -> owned.add(RunningEffects.ownsCommand(Context.empty(), Optional.empty()));
-        consume(1, delivery -> DurableConsumer.blocking(ask::getAsBoolean).then(call()));
+        Callable<Boolean> ask = () -> owned.add(RunningEffects.ownsCommand(Context.empty(), Optional.empty()));
+        consume(1, delivery -> DurableConsumer.blocking(ask).then(call()));
         begun.acquire();
 
-        ask.getAsBoolean();
+        ask.call();
         stopAndAnswer();
 
         assertThat(owned).containsExactly(true, false);
