@@ -1,8 +1,6 @@
 package io.github.reactiveraft.tables;
 
 import io.github.reactiveraft.api.session.UserCodeGuard;
-import io.github.reactiveraft.tables.internal.client.EffectAttempt;
-import io.github.reactiveraft.tables.internal.client.RunningEffects;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -87,7 +85,7 @@ public final class DurableConsumer<E> {
      *     an effect, or if that has ended before the call starts
      */
     public static <T> Mono<T> blocking(Callable<? extends @Nullable T> call) {
-        return UserCodeGuard.around(EffectAttempt.<T>blocking(call));
+        return UserCodeGuard.around(ServiceClient.<T>inEffect(call));
     }
 
     /**
@@ -100,7 +98,7 @@ public final class DurableConsumer<E> {
         if (threadCount < 1) {
             throw new IllegalArgumentException("The number of threads must be positive, but is " + threadCount);
         }
-        RunningEffects.limitThreads(threadCount);
+        ServiceClient.limitEffectThreads(threadCount);
     }
 
     /** True after {@link #emptyKeyIsOrdinary}, false after {@link #emptyKeyIsBarrier}, and empty without a choice. */

@@ -8,13 +8,16 @@ import io.github.reactiveraft.api.session.UserCodeGuard;
 import io.github.reactiveraft.tables.internal.client.Calls;
 import io.github.reactiveraft.tables.internal.client.CommandNumbers;
 import io.github.reactiveraft.tables.internal.client.ConsumerWorker;
+import io.github.reactiveraft.tables.internal.client.EffectAttempt;
 import io.github.reactiveraft.tables.internal.client.EffectContext;
+import io.github.reactiveraft.tables.internal.client.RunningEffects;
 import io.github.reactiveraft.tables.internal.client.ShardRouter;
 import io.github.reactiveraft.tables.internal.json.OrderingKey;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.Callable;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
@@ -119,6 +122,15 @@ public final class ServiceClient {
 
     static Scheduler defaultTimers() {
         return SharedSchedulers.timers();
+    }
+
+    // The workers depend on DurableConsumer, so it reaches them through these two.
+    static <T> Mono<T> inEffect(Callable<? extends @Nullable T> call) {
+        return EffectAttempt.<T>blocking(call);
+    }
+
+    static void limitEffectThreads(int threadCount) {
+        RunningEffects.limitThreads(threadCount);
     }
 
     /**

@@ -54,9 +54,9 @@ public final class ConsumerWorker<E> implements Supplier<Mono<Void>> {
     private static final Duration SLOW_EFFECT = Duration.ofMinutes(1);
 
     static final String BARRIER_CAUSE = BuiltIn.Failed.HOLDS_UP
-            + "all later events, because its empty ordering key is a barrier: see emptyKeyIsOrdinary()";
+            + "All later events wait, because its empty ordering key is a barrier: see emptyKeyIsOrdinary()";
     private static final String HANDOVER_CAUSE = BuiltIn.Failed.HOLDS_UP
-            + "the handover of its consumer, and so all events, until its effect returns or its process ends";
+            + "The handover of its consumer waits until this effect returns, or its process ends";
     private static final Duration LONGEST_GRACE = Duration.ofDays(365);
 
     /** As many as in a claim, whose answer has fitted the limits of the cluster. */

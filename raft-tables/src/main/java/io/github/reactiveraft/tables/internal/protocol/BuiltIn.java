@@ -162,8 +162,8 @@ public final class BuiltIn {
      */
     public record Failed(String id, long time, String cause, String work, byte[] key, long hash) {
 
-        /** A worker begins the cause with this if an event holds up more than its own key. */
-        public static final String HOLDS_UP = "It holds up ";
+        /** A worker begins the cause with this tag if an event holds up more than its own key. */
+        public static final String HOLDS_UP = "[holds-up] ";
 
         private static final int CAUSE_LENGTH = 300;
 
