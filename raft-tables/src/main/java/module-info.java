@@ -33,6 +33,8 @@ open module io.github.reactiveraft.tables {
     exports io.github.reactiveraft.tables.internal.protocol to
             io.github.reactiveraft.spring,
             io.github.reactiveraft.test;
+    exports io.github.reactiveraft.tables.internal.records to
+            io.github.reactiveraft.spring;
     exports io.github.reactiveraft.tables.internal.store to
             io.github.reactiveraft.recipes,
             io.github.reactiveraft.rocksdb;

@@ -1,6 +1,7 @@
 package io.github.reactiveraft.api;
 
 import java.nio.ByteBuffer;
+import java.util.Map;
 import java.util.Objects;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +32,7 @@ import reactor.util.Loggers;
  * }</pre>
  *
  * <p>The node's event loop encodes the whole state for each snapshot and each digest. That suits a state of up to
- * {@link #LARGE_STATE_BYTES}. A larger one still works, but logs a warning.
+ * {@link #LARGE_STATE_BYTES}. A larger one still works, but is a warning in the log and in the cluster's report.
  *
  * <p>If the state, commands and queries are records, {@code RecordMachine} in {@code raft-tables} also provides the
  * codecs.
@@ -54,6 +55,9 @@ public abstract class SimpleStateMachine<S, C, Q, R> implements StateMachine<C, 
 
     /** Doubles with each warning, so that a state that keeps growing is reported again. */
     private transient long warningBytes = LARGE_STATE_BYTES;
+
+    /** The size of the state when it was last encoded or restored. */
+    private transient volatile long stateBytes;
 
     /**
      * Creates a state machine with the state of a new cluster.
@@ -89,6 +93,7 @@ public abstract class SimpleStateMachine<S, C, Q, R> implements StateMachine<C, 
     @Override
     public final Mono<Void> restore(Flux<ByteBuffer> chunks) {
         return Chunks.join(chunks)
+                .doOnNext(whole -> stateBytes = whole.remaining())
                 .map(stateCodec::decode)
                 .doOnNext(this::update)
                 .then();
@@ -104,13 +109,21 @@ public abstract class SimpleStateMachine<S, C, Q, R> implements StateMachine<C, 
         return (encoded.length + 1L) << Integer.SIZE | checksum.getValue();
     }
 
+    /** Reports the size of a state beyond {@link #LARGE_STATE_BYTES}. A subclass should add its figures to these. */
+    @Override
+    public Map<String, Long> figures() {
+        long byteCount = stateBytes;
+        return byteCount > LARGE_STATE_BYTES ? Map.of("large-state-bytes", byteCount) : Map.of();
+    }
+
     private byte[] encoded() {
         byte[] encoded = stateCodec.encode(state);
+        stateBytes = encoded.length;
         if (encoded.length > warningBytes) {
             warningBytes = 2L * encoded.length;
             LOG.warn(
                     "The state of {} takes {} bytes, and its node pauses to encode it for each snapshot and digest."
-                            + " Keep it below {} bytes, or move it into the tables of a service (raft-tables)",
+                            + " Keep it below {} bytes, or see 'Move to a service' in docs/operate/rows.md",
                     this,
                     encoded.length,
                     LARGE_STATE_BYTES);

@@ -89,6 +89,8 @@ public interface StateMachine<C, Q, R> extends Codecs<C, Q, R> {
      * comparison with the other replicas and does no harm to the node. Right after a restore, it counts as another
      * number.
      *
+     * <p>A node also keeps its latest number, and stops if the replay of its log after a restart gives another one.
+     *
      * <p>The comparison also covers the result and the changes of the one command at the compared index. So it finds
      * some differences even if you do not override this method, but not those in the output of other commands.
      *

@@ -32,6 +32,7 @@ import io.github.reactiveraft.core.runtime.internal.group.QueueTime;
 import io.github.reactiveraft.core.runtime.internal.history.ForcedRecovery;
 import io.github.reactiveraft.core.runtime.internal.identity.StoredBinding;
 import io.github.reactiveraft.core.runtime.internal.log.LogMemberships;
+import io.github.reactiveraft.core.runtime.internal.state.DigestRecorder;
 import io.github.reactiveraft.core.runtime.internal.state.LogCompaction;
 import io.github.reactiveraft.core.runtime.internal.state.SnapshotDigests;
 import io.github.reactiveraft.core.storage.RaftStorage;
@@ -329,6 +330,7 @@ public final class RaftServer<C, Q, R> {
                 RaftLimits.MOST_ENTRY_BYTES);
         return warmUp(parts)
                 .then(parts.onIo(() -> LogMemberships.complete(parts.storage().open(identity), parts.storage())))
+                .doOnNext(locked -> DigestRecorder.prepare(group, GroupStorage.of(parts), machine))
                 .delayUntil(locked -> SnapshotDigests.prepare(group, GroupStorage.of(parts)))
                 .delayUntil(locked ->
                         group.files().open(parts, machine, setup.codec, places).then(clear(group.threads())))

@@ -2,6 +2,7 @@ package io.github.reactiveraft.rocksdb;
 
 import io.github.reactiveraft.api.HeapBudget;
 import io.github.reactiveraft.api.LeaderExecution;
+import io.github.reactiveraft.api.internal.DataCheck;
 import io.github.reactiveraft.api.internal.RoomCheck;
 import io.github.reactiveraft.tables.internal.store.StoredState;
 import java.nio.ByteBuffer;
@@ -12,7 +13,7 @@ import java.util.function.Supplier;
 
 /** A leader's execution whose handlers read a frozen database. A failure of that is never logged as an outcome. */
 record RocksDbExecution(LeaderExecution execution, StoredState<?, ?> state, Supplier<DatabaseReader> freeze)
-        implements LeaderExecution, RoomCheck {
+        implements LeaderExecution, RoomCheck, DataCheck {
 
     @Override
     public int commandVersion() {
@@ -37,6 +38,11 @@ record RocksDbExecution(LeaderExecution execution, StoredState<?, ?> state, Supp
     @Override
     public void requireRoomForCommand(byte[] start, int length) {
         RoomCheck.of(execution).requireRoomForCommand(start, length);
+    }
+
+    @Override
+    public Optional<String> foreignData() {
+        return DataCheck.of(execution).foreignData();
     }
 
     @Override

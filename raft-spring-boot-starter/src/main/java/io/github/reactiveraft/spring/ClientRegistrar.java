@@ -5,6 +5,9 @@ import static io.github.reactiveraft.spring.StartFailureTranslator.checked;
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.host.HostClient;
 import io.github.reactiveraft.api.session.SharedSchedulers;
+import io.github.reactiveraft.tables.Command;
+import io.github.reactiveraft.tables.Query;
+import io.github.reactiveraft.tables.RecordClient;
 import io.github.reactiveraft.tables.Service;
 import io.github.reactiveraft.tables.ServiceClient;
 import io.github.reactiveraft.tables.ServiceMessage;
@@ -25,8 +28,9 @@ import reactor.core.scheduler.Scheduler;
 
 /**
  * Registers the clients of the application's groups: for each service a {@link ServiceClient} and
- * {@link ServerSentEvents}, qualified by its bean's name, and on hosts the {@link RaftClient} of a state machine. They
- * come from static methods, because a build ahead of time cannot keep a lambda.
+ * {@link ServerSentEvents}, qualified by its bean's name, the {@link RecordClient} of a record machine, and on hosts
+ * the {@link RaftClient} of a state machine. They come from static methods, because a build ahead of time cannot keep a
+ * lambda.
  */
 final class ClientRegistrar implements ImportBeanDefinitionRegistrar {
 
@@ -50,6 +54,11 @@ final class ClientRegistrar implements ImportBeanDefinitionRegistrar {
             RootBeanDefinition client = definition(RaftClient.class, Clients.class, "machine", DeclaredGroups.MACHINE);
             client.setLazyInit(true);
             registry.registerBeanDefinition(MACHINE_CLIENT, client);
+        }
+        if (machine.runsRecords() && beans.getBeanNamesForType(RecordClient.class, true, false).length == 0) {
+            String raft = machine.isHosting() ? MACHINE_CLIENT : RaftAutoConfiguration.CLIENT;
+            registry.registerBeanDefinition(
+                    "raftRecordClient", definition(RecordClient.class, Clients.class, "records", raft));
         }
         if (!machine.runsService()) {
             return;
@@ -102,6 +111,12 @@ final class ClientRegistrar implements ImportBeanDefinitionRegistrar {
                 String group, ConfigurableListableBeanFactory beans, Environment environment) {
             return beans.getBean(RaftAutoConfiguration.CLIENT, HostClient.class)
                     .group(group, new StateMachineBeanFinder(beans, environment).codecs());
+        }
+
+        /** @param raft the name of the bean that it wraps */
+        @SuppressWarnings("unchecked") // The group runs a record machine.
+        static RecordClient records(String raft, ConfigurableListableBeanFactory beans) {
+            return RecordClient.of((RaftClient<Command<?>, Query<?>, ServiceMessage>) beans.getBean(raft));
         }
 
         /** @param name that of a {@link Service} bean, or else of the service */

@@ -12,12 +12,12 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
 /** Lets every error describe the {@link WholeRequest}, whichever advice has handled it. */
 @Configuration(proxyBeanMethods = false)
-@Conditional(ServiceCondition.class)
+@Conditional(ServiceCondition.OrRecords.class)
 final class ErrorConfiguration {
 
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(WebMvcConfigurer.class)
-    @Conditional({ServiceCondition.class, EnabledProperties.ProblemDetails.class})
+    @Conditional({ServiceCondition.OrRecords.class, EnabledProperties.ProblemDetails.class})
     static final class WebMvc {
 
         @Bean
@@ -33,7 +33,7 @@ final class ErrorConfiguration {
 
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(WebFluxConfigurer.class)
-    @Conditional({ServiceCondition.class, EnabledProperties.ProblemDetails.class})
+    @Conditional({ServiceCondition.OrRecords.class, EnabledProperties.ProblemDetails.class})
     static final class WebFlux {
 
         @Bean

@@ -55,7 +55,7 @@ import reactor.util.context.Context;
 /** Brings the header {@code Idempotency-Key} of a request to the commands that its controller submits. */
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnClass(RequestAttributes.class)
-@Conditional(ServiceCondition.class)
+@Conditional(ServiceCondition.OrRecords.class)
 final class IdempotencyConfiguration {
 
     IdempotencyConfiguration() {}
@@ -149,7 +149,7 @@ final class IdempotencyConfiguration {
 
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(HandlerMapping.class)
-    @Conditional(ServiceCondition.class)
+    @Conditional(ServiceCondition.OrRecords.class)
     static final class WebFlux {
 
         @Bean
@@ -160,7 +160,7 @@ final class IdempotencyConfiguration {
 
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(WebMvcConfigurer.class)
-    @Conditional(ServiceCondition.class)
+    @Conditional(ServiceCondition.OrRecords.class)
     static final class WebMvc {
 
         @Bean

@@ -114,7 +114,7 @@ final class Member {
                 : settings.startAction();
         RaftNode<?, ?, ?> node = started(server::start, action);
         RaftHost presented = checkedAlone(new NodeAsHost(node, kind));
-        if (machine.runsService()) {
+        if (machine.runsService() || machine.isRecordBean()) {
             started(() -> replayed(node), "Remove the cause, or run the release that has written the data");
         }
         return presented;

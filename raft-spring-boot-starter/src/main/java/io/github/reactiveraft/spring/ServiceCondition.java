@@ -16,7 +16,7 @@ import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /** Whether the cluster runs a service. */
-final class ServiceCondition implements ConfigurationCondition {
+class ServiceCondition implements ConfigurationCondition {
 
     /** The beans of the application are not known earlier. */
     @Override
@@ -26,8 +26,32 @@ final class ServiceCondition implements ConfigurationCondition {
 
     @Override
     public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
-        return new StateMachineBeanFinder(requireNonNull(context.getBeanFactory()), context.getEnvironment())
-                .runsService();
+        return matches(new StateMachineBeanFinder(requireNonNull(context.getBeanFactory()), context.getEnvironment()));
+    }
+
+    boolean matches(StateMachineBeanFinder machine) {
+        return machine.runsService();
+    }
+
+    /** Or a record machine, whose errors get the same answers. */
+    static final class OrRecords extends ServiceCondition {
+
+        @Override
+        boolean matches(StateMachineBeanFinder machine) {
+            return machine.runsService() || machine.runsRecords();
+        }
+    }
+
+    /**
+     * Or a {@code RecordMachine} bean. An application that makes the state machine itself keeps the mapping of Jackson,
+     * because that of a service refuses bodies which it has accepted so far.
+     */
+    static final class OrRecordBean extends ServiceCondition {
+
+        @Override
+        boolean matches(StateMachineBeanFinder machine) {
+            return machine.runsService() || machine.isRecordBean();
+        }
     }
 
     /** Explains the condition to whoever injects its beans in vain, before Spring Boot gives its general advice. */

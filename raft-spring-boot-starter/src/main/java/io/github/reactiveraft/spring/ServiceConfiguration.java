@@ -16,9 +16,11 @@ import org.springframework.web.reactive.config.WebFluxConfigurer;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerAdapter;
 
-/** The beans of an application whose cluster runs a service. Other applications get none of them. */
+/**
+ * The beans of an application whose cluster runs a service or a record machine. Other applications get none of them.
+ */
 @Configuration(proxyBeanMethods = false)
-@Conditional(ServiceCondition.class)
+@Conditional(ServiceCondition.OrRecords.class)
 final class ServiceConfiguration {
 
     ServiceConfiguration() {}
@@ -26,7 +28,7 @@ final class ServiceConfiguration {
     /** For both WebFlux and Web MVC. */
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(ProblemDetail.class)
-    @Conditional(ServiceCondition.class)
+    @Conditional(ServiceCondition.OrRecords.class)
     static final class Web {
 
         @Bean
@@ -36,13 +38,14 @@ final class ServiceConfiguration {
         }
 
         @Bean
+        @Conditional(ServiceCondition.OrRecordBean.class)
         static BeanPostProcessor raftJsonViewCheck(Environment environment) {
             return new JsonViewCheck(environment.getProperty("raft.web.request-bodies", Boolean.class, true));
         }
 
         /** Spring Boot puts such beans before Jackson's converter. */
         @Bean
-        @Conditional(EnabledProperties.RequestBodies.class)
+        @Conditional({ServiceCondition.OrRecordBean.class, EnabledProperties.RequestBodies.class})
         RequestBodies.ForServlets raftRequestConverter(BeanFactory beans) {
             return new RequestBodies.ForServlets(WebJson.of(beans), any -> true);
         }
@@ -50,7 +53,7 @@ final class ServiceConfiguration {
 
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(WebMvcConfigurer.class)
-    @Conditional({ServiceCondition.class, EnabledProperties.RequestBodies.class})
+    @Conditional({ServiceCondition.OrRecordBean.class, EnabledProperties.RequestBodies.class})
     static final class WebMvc {
 
         /**
@@ -79,7 +82,7 @@ final class ServiceConfiguration {
 
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(WebFluxConfigurer.class)
-    @Conditional({ServiceCondition.class, EnabledProperties.RequestBodies.class})
+    @Conditional({ServiceCondition.OrRecordBean.class, EnabledProperties.RequestBodies.class})
     static final class WebFlux {
 
         @Bean

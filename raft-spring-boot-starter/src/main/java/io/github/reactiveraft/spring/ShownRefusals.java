@@ -6,6 +6,7 @@ import io.github.reactiveraft.tables.StoredAs;
 import io.github.reactiveraft.tables.internal.json.RecordType;
 import io.github.reactiveraft.tables.internal.machine.ServiceMachine;
 import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
+import io.github.reactiveraft.tables.internal.records.RecordStateMachine;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -67,8 +68,14 @@ final class ShownRefusals {
     }
 
     private List<Class<?>> find(String name) {
-        List<Class<?>> declared = beans.getBeanProvider(Service.class).stream()
-                .flatMap(service -> Stream.ofNullable(((ServiceMachine) service.machine()).refusal(name)))
+        Stream<RecordType> ofServices = beans.getBeanProvider(Service.class).stream()
+                .flatMap(service -> Stream.ofNullable(((ServiceMachine) service.machine()).refusal(name)));
+        Stream<RecordType> ofRecords = beans.getBeanProvider(StateMachineBeanFinder.class).stream()
+                .filter(StateMachineBeanFinder::runsRecords)
+                .flatMap(finder -> finder.codecs() instanceof RecordStateMachine<?> machine
+                        ? Stream.ofNullable(machine.refusal(name))
+                        : Stream.empty());
+        List<Class<?>> declared = Stream.concat(ofServices, ofRecords)
                 .<Class<?>>map(RecordType::javaType)
                 .distinct()
                 .toList();

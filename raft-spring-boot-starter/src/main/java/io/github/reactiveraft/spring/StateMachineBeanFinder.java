@@ -7,6 +7,9 @@ import io.github.reactiveraft.api.Codecs;
 import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.recipes.RecipeMachine;
 import io.github.reactiveraft.recipes.RecipeMessage;
+import io.github.reactiveraft.tables.Command;
+import io.github.reactiveraft.tables.Query;
+import io.github.reactiveraft.tables.RecordMachine;
 import io.github.reactiveraft.tables.Service;
 import io.github.reactiveraft.tables.ServiceMessage;
 import java.util.List;
@@ -20,13 +23,14 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.RootBeanDefinition;
+import org.springframework.core.ParameterizedTypeReference;
 import org.springframework.core.ResolvableType;
 import org.springframework.core.env.Environment;
 
 /**
  * Finds what the cluster runs: the application's {@link Service} or {@link StateMachine} bean, or else its
- * {@link Codecs} bean, or else the service that {@code raft.service} names, or else the recipes. Hosts run all
- * services, the state machine and the recipes.
+ * {@link Codecs} bean, or else the service that {@code raft.service} names, or else its only {@link RecordMachine}
+ * bean, or else the recipes. Hosts run all services, the state machine and the recipes.
  */
 final class StateMachineBeanFinder {
 
@@ -35,6 +39,7 @@ final class StateMachineBeanFinder {
     private final @Nullable String name;
 
     private final boolean isServiceBean;
+    private final boolean isRecordBean;
     private final boolean isHosting;
     private final boolean hostsRecipes;
 
@@ -48,9 +53,16 @@ final class StateMachineBeanFinder {
         this.hostsRecipes = isHosting
                 && EnabledProperties.isOn(environment, "raft.hosting.recipes", true)
                 && !RecipesCondition.areElsewhere(environment);
-        this.name = isHosting ? beanBesideServices(beans) : onlyBean(beans);
-        this.isServiceBean = name != null && serviceBeans().contains(name);
         this.namedService = environment.getProperty("raft.service", "").strip();
+        String other = isHosting ? beanBesideServices(beans) : onlyBean(beans);
+        // Beside those, it is only the definition from which the application makes its own state machine.
+        List<String> records = namesOf(beans, RecordMachine.class);
+        this.isRecordBean = other == null
+                && records.size() == 1
+                && namesOf(beans, Codecs.class).isEmpty()
+                && (isHosting || namedService.isEmpty());
+        this.name = isRecordBean ? records.get(0) : other;
+        this.isServiceBean = name != null && serviceBeans().contains(name);
         require(
                 namedService.isEmpty() || runsService(),
                 "raft.service is set, but the bean '" + name + "' is for another state machine",
@@ -133,7 +145,7 @@ final class StateMachineBeanFinder {
             services.put(bean, beans.getBean(bean, Service.class));
             beans.registerDependentBean(bean, host);
         }
-        boolean hasMachine = !namesOf(beans, StateMachine.class).isEmpty();
+        boolean hasMachine = isRecordBean || !namesOf(beans, StateMachine.class).isEmpty();
         if (hasMachine) {
             // The first instance creates what the others inject, so that no replica waits for Spring's lock.
             codecs();
@@ -148,6 +160,9 @@ final class StateMachineBeanFinder {
     }
 
     Codecs<?, ?, ?> codecs() {
+        if (isRecordBean) {
+            return beans.getBean(requireNonNull(name), RecordMachine.class).machine();
+        }
         if (hasCodecsBean()) {
             return (Codecs<?, ?, ?>) ReplicaScope.instanceOf(beans, requireNonNull(name));
         }
@@ -192,8 +207,19 @@ final class StateMachineBeanFinder {
                 "Set " + HostingCondition.PROPERTY + "=true if the service has no data yet, or remove shards(…)");
     }
 
+    /** Whether the bean is a {@link RecordMachine}, or a state machine that one has made. */
+    boolean runsRecords() {
+        ResolvableType[] types = typeArguments();
+        return types[0].resolve() == Command.class && types[2].resolve() == ServiceMessage.class;
+    }
+
+    boolean isRecordBean() {
+        return isRecordBean;
+    }
+
     boolean hasBean() {
-        return !serviceBeans().isEmpty()
+        return isRecordBean
+                || !serviceBeans().isEmpty()
                 || !namesOf(beans, isHosting ? StateMachine.class : Codecs.class)
                         .isEmpty();
     }
@@ -228,7 +254,7 @@ final class StateMachineBeanFinder {
 
     /** From now on, each call of {@link #machine} makes a new one. */
     void makePrototype() {
-        if (hasCodecsBean()) {
+        if (hasCodecsBean() && !isRecordBean) {
             beans.getBeanDefinition(requireNonNull(name)).setScope(BeanDefinition.SCOPE_PROTOTYPE);
         }
     }
@@ -242,6 +268,10 @@ final class StateMachineBeanFinder {
     }
 
     private ResolvableType[] typeArguments() {
+        if (isRecordBean) {
+            var codecs = new ParameterizedTypeReference<Codecs<Command<?>, Query<?>, ServiceMessage>>() {};
+            return ResolvableType.forType(codecs).getGenerics();
+        }
         if (isServiceBean || (name == null && !namedService.isEmpty())) {
             ResolvableType message = ResolvableType.forClass(ServiceMessage.class);
             return new ResolvableType[] {message, message, message};

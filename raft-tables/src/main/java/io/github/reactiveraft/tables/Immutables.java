@@ -2,10 +2,12 @@ package io.github.reactiveraft.tables;
 
 import io.github.reactiveraft.tables.internal.json.FrozenMap;
 import io.github.reactiveraft.tables.internal.json.FrozenSet;
+import io.github.reactiveraft.tables.internal.json.FrozenSortedSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
 import org.pcollections.OrderedPMap;
 import org.pcollections.OrderedPSet;
 import org.pcollections.TreePVector;
@@ -42,6 +44,11 @@ public final class Immutables {
         return sorted.orElseGet(() -> OrderedPSet.from(set).plus(element));
     }
 
+    /** Returns a copy of a sorted set that has this element. Records need not be {@link Comparable}. */
+    public static <E> SortedSet<E> with(SortedSet<E> set, E element) {
+        return FrozenSortedSet.plus(set, element);
+    }
+
     /** Returns a copy of a map that lacks this key. */
     public static <K, V> Map<K, V> without(Map<K, V> map, K key) {
         return map instanceof FrozenMap<K, V> frozen
@@ -54,5 +61,10 @@ public final class Immutables {
         return set instanceof FrozenSet<E> frozen
                 ? frozen.without(element)
                 : OrderedPSet.from(set).minus(element);
+    }
+
+    /** Returns a copy of a sorted set that lacks this element. */
+    public static <E> SortedSet<E> without(SortedSet<E> set, E element) {
+        return FrozenSortedSet.minus(set, element);
     }
 }

@@ -47,6 +47,14 @@ final class FigureProblems {
                                     ? ". 'raft service" + option + "' shows what takes it"
                                     : " of each member"));
         }
+        long stateBytes = group.figures().getOrDefault("large-state-bytes", 0L);
+        if (stateBytes > 0) {
+            add.accept(
+                    ProblemCode.STATE_LARGE,
+                    " has a state of " + ClusterReport.size(stateBytes)
+                            + ", and its members pause to encode it: keep it"
+                            + " below 4 MiB, or see 'Move to a service' in docs/operate/rows.md");
+        }
         if (group.runsService() && group.figures().containsKey("paused")) {
             add.accept(
                     ProblemCode.PAUSED,

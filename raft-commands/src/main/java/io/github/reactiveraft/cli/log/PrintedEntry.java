@@ -7,7 +7,9 @@ import io.github.reactiveraft.api.model.LogEntry;
 import io.github.reactiveraft.api.model.MembershipCodec;
 import io.github.reactiveraft.api.model.Proposal;
 import io.github.reactiveraft.cli.json.ClusterIdFields;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -40,6 +42,9 @@ record PrintedEntry(
 
     /** The most digits of a payload that is shown in the terminal. */
     private static final int HEX_DIGITS = 64;
+
+    /** Likewise for the characters of a text. */
+    private static final int TEXT_LENGTH = 1_000;
 
     static PrintedEntry of(LogEntry entry, Map<String, Optional<?>> decoded) {
         Proposal proposal = entry.proposal();
@@ -80,6 +85,7 @@ record PrintedEntry(
             fields.put("parentClusterId", ClusterIdFields.parent(cluster));
         }
         fields.put("payload", payload);
+        payloadText().ifPresent(text -> fields.put("text", text));
         return fields;
     }
 
@@ -108,6 +114,41 @@ record PrintedEntry(
         if (members != null) {
             return cluster == null ? members : members + ", cluster id " + cluster;
         }
-        return payload.length() <= HEX_DIGITS ? payload : payload.substring(0, HEX_DIGITS) + "...";
+        // So few bytes may also be a number that only looks like text.
+        String prefix = bytes <= Long.BYTES ? payload + " " : "";
+        return payloadText()
+                .map(text -> prefix + forTerminal(text))
+                .orElse(payload.length() <= HEX_DIGITS ? payload : payload.substring(0, HEX_DIGITS) + "...");
+    }
+
+    /** Empty unless this is a command in UTF-8, whose only control characters are tabs and line breaks. */
+    private Optional<String> payloadText() {
+        if (type != EntryType.COMMAND) {
+            return Optional.empty();
+        }
+        byte[] raw = HexFormat.of().parseHex(payload);
+        String text = new String(raw, StandardCharsets.UTF_8);
+        boolean isText = !text.isBlank()
+                && Arrays.equals(raw, text.getBytes(StandardCharsets.UTF_8))
+                && text.chars().noneMatch(c -> Character.isISOControl(c) && "\t\n\r".indexOf(c) < 0);
+        return isText ? Optional.of(text) : Optional.empty();
+    }
+
+    /** One line, without characters that are invisible or change the direction of writing. */
+    private static String forTerminal(String text) {
+        String shown = text.codePoints()
+                .limit(TEXT_LENGTH)
+                .mapToObj(PrintedEntry::escaped)
+                .collect(Collectors.joining());
+        return text.codePointCount(0, text.length()) > TEXT_LENGTH ? shown + "..." : shown;
+    }
+
+    private static String escaped(int character) {
+        return switch (Character.getType(character)) {
+            case Character.CONTROL -> "\\" + "tnr".charAt("\t\n\r".indexOf(character));
+            case Character.FORMAT, Character.LINE_SEPARATOR, Character.PARAGRAPH_SEPARATOR ->
+                String.format(Locale.ROOT, "\\u%04x", character);
+            default -> Character.toString(character);
+        };
     }
 }

@@ -7,6 +7,7 @@ import io.github.reactiveraft.api.Erasure;
 import io.github.reactiveraft.api.ForwardingStateMachine;
 import io.github.reactiveraft.api.LeaderExecution;
 import io.github.reactiveraft.api.StateMachine;
+import io.github.reactiveraft.api.internal.DataCheck;
 import io.github.reactiveraft.api.internal.Tuning;
 import io.github.reactiveraft.api.model.EntryBatch;
 import io.github.reactiveraft.api.model.Proposal;
@@ -87,6 +88,18 @@ public final class Replica<C, R> {
     /** See {@link LeaderExecution#compactionIndex}; from any thread. */
     public long compactionIndex() {
         return execution == null ? 0 : execution.compactionIndex();
+    }
+
+    /** See {@link DataCheck#foreignData}; from any thread. */
+    public Optional<String> foreignData() {
+        return DataCheck.of(execution).foreignData();
+    }
+
+    /** Call it when the state has the whole log. Throws {@link IllegalStateException} if that is of another kind. */
+    public void requireOwnData() {
+        foreignData().ifPresent(reason -> {
+            throw new IllegalStateException(reason);
+        });
     }
 
     /** Whether it holds {@link CommandParts}, which a snapshot would lack; from any thread. */
@@ -174,7 +187,7 @@ public final class Replica<C, R> {
         if (version > understoodVersion) {
             throw new IllegalStateException("Command version " + version
                     + " is in force by the log or its snapshot, but this state machine understands " + understoodVersion
-                    + ": upgrade it");
+                    + ": upgrade it, or run the kind of state machine that has written the data");
         }
     }
 
@@ -330,7 +343,7 @@ public final class Replica<C, R> {
     /**
      * A release without {@code digest()} may follow one that has it. The 0 of an empty state does not tell them apart.
      */
-    private static boolean declaresDigest(StateMachine<?, ?, ?> machine) {
+    public static boolean declaresDigest(StateMachine<?, ?, ?> machine) {
         try {
             Class<?> owner = machine.getClass().getMethod("digest").getDeclaringClass();
             return owner == ForwardingStateMachine.class
@@ -349,9 +362,14 @@ public final class Replica<C, R> {
         }
     }
 
-    /** Passes on numbers that represent the state and any sessions. They are the same on all replicas. */
-    public void digest(LongConsumer numbers) {
-        numbers.accept(machine.digest());
+    /**
+     * Passes on numbers that represent the state and any sessions. They are the same on all replicas.
+     *
+     * @return the first of them, which is the state machine's own digest
+     */
+    public long digest(LongConsumer numbers) {
+        long own = machine.digest();
+        numbers.accept(own);
         if (commandVersion > 1) {
             numbers.accept(commandVersion);
         }
@@ -364,6 +382,7 @@ public final class Replica<C, R> {
                 numbers.accept(session.replies().count());
             }
         }
+        return own;
     }
 
     public int sessionCount() {

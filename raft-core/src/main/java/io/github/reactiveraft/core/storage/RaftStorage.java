@@ -24,6 +24,7 @@ import reactor.core.publisher.Flux;
  * state                          term and vote, known members, how often the directory was opened
  * segment-NUMBER-FIRSTINDEX.log  the log, in append-only segments
  * last-sync                      how far the log was synced, so that damage to its end is noticed
+ * state-digest                   the latest digest of the state, with which a start checks its replay
  * snapshot-TERM-INDEX.snap       the state, which replaces the log up to that entry
  * doubt                          where a damaged log had ended, until it is that long again
  * recovery                       that the cluster went on from here alone, see {@link LostMajority}

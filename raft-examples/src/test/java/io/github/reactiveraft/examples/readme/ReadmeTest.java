@@ -32,6 +32,7 @@ class ReadmeTest {
             MAIN.resolve("kv"),
             MAIN.resolve("sql"),
             TEST.resolve("sql"),
+            Path.of("../raft-cli/src/test/java/io/github/reactiveraft/cli"),
             Path.of("../raft-recipes/src/test/java/io/github/reactiveraft/recipes"),
             Path.of("../raft-spring-boot-starter/src/test/java/io/github/reactiveraft/spring"),
             Path.of("../raft-spring-boot-example/src/main/java/io/github/reactiveraft/spring/seats"),

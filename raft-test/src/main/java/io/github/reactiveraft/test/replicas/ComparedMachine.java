@@ -55,7 +55,7 @@ public final class ComparedMachine<C, Q, R> extends ForwardingMachine<C, Q, R>
         this.comparison = comparison;
         this.clock = clock;
         this.machine = machine;
-        this.source = new Source(name, 0);
+        this.source = new Source(name, 0, comparison.lastIndex());
         this.point = start;
         this.blocking = machine instanceof BlockingStateMachine<C, Q, R> store ? store : null;
         this.isHidden = blocking != null;
@@ -83,7 +83,7 @@ public final class ComparedMachine<C, Q, R> extends ForwardingMachine<C, Q, R>
 
     /** The state has become that of a snapshot up to an index. */
     public void onRestored(long index) {
-        source = new Source(source.name(), index);
+        source = new Source(source.name(), index, source.startedAfter());
         point = comparison.pointUpTo(index);
         clock.untimed(() -> comparison.onArrived(this));
     }

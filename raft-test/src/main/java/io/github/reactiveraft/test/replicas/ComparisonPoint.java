@@ -40,10 +40,11 @@ final class ComparisonPoint {
      * Who put something out.
      *
      * @param restoredUpTo up to which index its state came from a snapshot, 0 for none
+     * @param startedAfter the index of the last command that any replica had applied when this one was started
      */
-    record Source(String name, long restoredUpTo) {
+    record Source(String name, long restoredUpTo, long startedAfter) {
 
-        static final Source NOBODY = new Source("", 0);
+        static final Source NOBODY = new Source("", 0, 0);
     }
 
     /** Something that was put out, and by whom. */

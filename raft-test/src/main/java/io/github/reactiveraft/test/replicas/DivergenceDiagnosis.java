@@ -33,6 +33,16 @@ final class DivergenceDiagnosis<C, Q, R> {
         ComparedReplica other = repeated.isSame(left) ? right : left;
         boolean isRepeatable = repeated.isSame(left) || repeated.isSame(right);
         long restoredUpTo = other.source().restoredUpTo();
+        ComparedReplica matching = repeated.isSame(left) ? left : right;
+        boolean isOfNewerStart = isRepeatable
+                && matching.source().startedAfter() > other.source().startedAfter();
+        // The present state machines agree among themselves, also with the same snapshot, but not with an earlier one.
+        if (isOfNewerStart
+                && !divergence.isOrder()
+                && (restoredUpTo == 0 || !(machine instanceof FileStateMachine))
+                && repeated.isSame(new ComparedReplica(again.apply(rerun.upTo(point, restoredUpTo)), left.source()))) {
+            return Mistake.changedHandler(matching.source().name());
+        }
         if (restoredUpTo > 0 && machine instanceof FileStateMachine) {
             return Mistake.of(divergence, machine.getClass(), isRepeatable, Mistake::missingInCheckpoint);
         }

@@ -53,6 +53,13 @@ public final class Mistake {
         return Sources.of(machine).told(machine);
     }
 
+    /** State machines that were started later agree with each other, and not with an earlier one. */
+    static String changedHandler(String where) {
+        return LIKELY + "a changed handler. The release that was started later, " + where + ", does something else for"
+                + " the same commands, so its replay would change the past. Keep the former code, and put the change"
+                + " behind a feature or a command version.";
+    }
+
     /** Calls that give every replica something else. */
     private record Sources(List<String> clocks, List<String> draws) {
 

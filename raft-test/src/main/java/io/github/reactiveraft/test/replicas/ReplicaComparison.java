@@ -136,6 +136,11 @@ public final class ReplicaComparison<C, Q, R> {
         }
     }
 
+    /** The index of the last command that any replica has applied. */
+    long lastIndex() {
+        return points.get(points.size() - 1).index();
+    }
+
     void leave(ComparedMachine<C, Q, R> replica) {
         standing.remove(replica);
     }

@@ -8,13 +8,15 @@ import io.github.reactiveraft.api.spi.LogStorage;
 import io.github.reactiveraft.api.spi.LogWrite;
 import io.github.reactiveraft.api.spi.SnapshotStorage;
 import io.github.reactiveraft.api.spi.StorageIdentity;
+import io.github.reactiveraft.core.internal.files.DigestStorage;
 import io.github.reactiveraft.core.internal.files.ErasableLog;
+import io.github.reactiveraft.core.internal.files.StoredDigest;
 import io.github.reactiveraft.core.runtime.internal.log.RecordsOnLoop;
 import java.util.List;
 import java.util.Optional;
 
 /** Does what another storage does; subclasses do some of it otherwise. */
-abstract class ForwardingStorage implements LogStorage, ErasableLog, RecordsOnLoop {
+abstract class ForwardingStorage implements LogStorage, ErasableLog, DigestStorage, RecordsOnLoop {
 
     private final LogStorage storage;
 
@@ -80,6 +82,26 @@ abstract class ForwardingStorage implements LogStorage, ErasableLog, RecordsOnLo
     @Override
     public Optional<Steps> erasure() {
         return storage instanceof ErasableLog log ? log.erasure() : Optional.empty();
+    }
+
+    @Override
+    public boolean keepsDigests() {
+        return DigestStorage.of(storage).keepsDigests();
+    }
+
+    @Override
+    public Optional<StoredDigest> storedDigest() {
+        return DigestStorage.of(storage).storedDigest();
+    }
+
+    @Override
+    public void storeDigest(StoredDigest digest) {
+        DigestStorage.of(storage).storeDigest(digest);
+    }
+
+    @Override
+    public void voidDigest() {
+        DigestStorage.of(storage).voidDigest();
     }
 
     @Override

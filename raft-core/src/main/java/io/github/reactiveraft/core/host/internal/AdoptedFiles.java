@@ -26,7 +26,7 @@ public final class AdoptedFiles {
 
     /** Other files stay, because the directory of a group is deleted when its replica moves away. */
     private static final Pattern OF_NODE = Pattern.compile(
-            "state|last-sync|doubt|diverged|recovery|check-content|store\\.tmp|(segment|spare|snapshot|content)-.*");
+            "state|state-digest|last-sync|doubt|diverged|recovery|check-content|store\\.tmp|(segment|spare|snapshot|content)-.*");
 
     private AdoptedFiles() {}
 

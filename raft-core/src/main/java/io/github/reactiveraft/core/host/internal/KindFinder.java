@@ -127,6 +127,15 @@ public record KindFinder(Path directory, LogStorage storage, Recovered found, Ch
 
     private void applyFirstEntries(Replica<?, ?> replica) {
         EntryBatch entries = firstEntries();
+        apply(entries, replica);
+        while (replica.foreignData().isPresent() && entries.lastIndex() < found.lastIndex()) {
+            entries = storage.read(entries.lastIndex() + 1, LOG_BYTES);
+            apply(entries, replica);
+        }
+        replica.requireOwnData();
+    }
+
+    private static void apply(EntryBatch entries, Replica<?, ?> replica) {
         entries.entries().forEach(entry -> replica.apply(entries, entry.id().index()));
     }
 

@@ -2,12 +2,15 @@ package io.github.reactiveraft.tables.internal.json;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
@@ -20,10 +23,38 @@ final class CollectionType extends JsonType {
     private final JsonType element;
     private final boolean isSet;
 
+    /** Null unless it is a {@link SortedSet}. */
+    private final @Nullable KeyFormat keys;
+
     CollectionType(JsonType element, boolean isSet) {
-        super((isSet ? "Set<" : "List<") + element.name() + ">");
+        this((isSet ? "Set<" : "List<") + element.name() + ">", element, isSet, null);
+    }
+
+    private CollectionType(String name, JsonType element, boolean isSet, @Nullable KeyFormat keys) {
+        super(name);
         this.element = element;
         this.isSet = isSet;
+        this.keys = keys;
+    }
+
+    /**
+     * A set in the order of a table's keys. Its name shows the order of a record's fields, so that no release can
+     * change it. Throws {@link IllegalArgumentException} if the elements cannot be keys.
+     */
+    static CollectionType sortedSet(JsonType element) {
+        KeyFormat keys = KeyType.format(element, "the element of a SortedSet", 0);
+        return new CollectionType("SortedSet<" + KeyType.layout(element) + ">", element, true, keys);
+    }
+
+    /** An immutable set of these elements. */
+    FrozenSet<Object> frozen(Collection<Object> elements, Scope scope) {
+        FrozenMap.Order order = keys == null ? FrozenMap.Order.byJson(element, scope) : keys::encode;
+        return frozen(FrozenMap.of(
+                order, elements.stream().map(each -> Map.entry(each, true)).toList()));
+    }
+
+    FrozenSet<Object> frozen(FrozenMap<Object, Boolean> elements) {
+        return keys == null ? new FrozenSet<>(elements) : new FrozenSortedSet<>(elements);
     }
 
     JsonType element() {
@@ -45,7 +76,7 @@ final class CollectionType extends JsonType {
                 Scope inner = Objects.requireNonNull(scope.forPart(value, position));
                 if (isSet) {
                     byte[] json = Json.writeAt(depth, nested -> element.write(each, nested, inner));
-                    sorted.put(sortKey(element, each, json), json);
+                    sorted.put(keys == null ? sortKey(element, each, json) : keys.encode(each), json);
                 } else {
                     element.write(each, out, inner);
                 }
@@ -78,8 +109,8 @@ final class CollectionType extends JsonType {
         } catch (InvalidValueException invalid) {
             throw invalid.within("[" + elements.size() + "]");
         }
-        if (isSet && scope.form() == Scope.Form.REPLICATED) {
-            return FrozenSet.of(new FrozenMap.Order(element, scope), elements);
+        if (keys != null || (isSet && scope.form() == Scope.Form.REPLICATED)) {
+            return frozen(elements, scope);
         }
         return isSet
                 ? Collections.unmodifiableSet(
@@ -124,11 +155,17 @@ final class CollectionType extends JsonType {
         if (!text.equals("[]")) {
             throw new InvalidValueException("the only default of a list or a set is []");
         }
+        if (keys != null) {
+            return frozen(List.of(), Scope.LENIENT);
+        }
         return isSet ? Set.of() : List.of();
     }
 
     @Override
     public void describe(Elements elements) {
+        if (isSet && keys == null && (element instanceof RecordType || element instanceof SealedType)) {
+            elements.addSetOfRecords(element.name());
+        }
         element.describe(elements);
     }
 }

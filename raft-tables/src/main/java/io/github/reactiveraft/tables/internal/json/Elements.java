@@ -26,6 +26,8 @@ public final class Elements {
     private final SortedMap<String, String> described = new TreeMap<>();
     private final Map<String, Class<?>> types = new TreeMap<>();
 
+    private final Set<String> setsOfRecords = new TreeSet<>();
+
     /** @param retired the elements to leave out, together with the types that only they use */
     public Elements(Set<String> retired) {
         this.retired = retired;
@@ -49,6 +51,15 @@ public final class Elements {
         }
         described.put(name, description);
         return known == null;
+    }
+
+    void addSetOfRecords(String element) {
+        setsOfRecords.add(element);
+    }
+
+    /** The names of the records that are elements of a plain {@code Set}. */
+    public Set<String> setsOfRecords() {
+        return Collections.unmodifiableSet(setsOfRecords);
     }
 
     /** The records among its types. */

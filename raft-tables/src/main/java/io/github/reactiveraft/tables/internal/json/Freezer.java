@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Makes a value behave as it would after it was written and read again: its collections are immutable, its maps and
- * sets are sorted, and hidden fields have their defaults. So a replica that has built a state and one that has restored
- * it cannot be told apart. Parts that are the same objects as in the previous value are skipped, so the cost follows
- * the size of the change.
+ * sets have a fixed order, and hidden fields have their defaults. So a replica that has built a state and one that has
+ * restored it cannot be told apart. Parts that are the same objects as in the previous value are skipped, so the cost
+ * follows the size of the change.
  */
 public final class Freezer {
 
@@ -70,7 +70,7 @@ public final class Freezer {
         }
         CollectionType collection = (CollectionType) type;
         return collection.isSet()
-                ? set(collection.element(), value, previous, depth + 1)
+                ? set(collection, value, previous, depth + 1)
                 : list(collection.element(), (List<?>) value, previous, depth + 1);
     }
 
@@ -133,21 +133,20 @@ public final class Freezer {
         return map instanceof FrozenMap<Object, Object> edited && edited.isCopyOf(previous)
                 ? edited.mapEdits(freeze)
                 : FrozenMap.of(
-                        new FrozenMap.Order(type.keys(), scope),
+                        FrozenMap.Order.byJson(type.keys(), scope),
                         map.entrySet().stream().map(freeze).toList());
     }
 
     @SuppressWarnings("unchecked") // It is only read.
-    private Object set(JsonType element, Object value, @Nullable Object previous, int depth) {
-        UnaryOperator<Object> freeze = each -> freeze(element, each, null, "[]", depth);
+    private Object set(CollectionType type, Object value, @Nullable Object previous, int depth) {
+        UnaryOperator<Object> freeze = each -> freeze(type.element(), each, null, "[]", depth);
         Set<Object> set = (Set<Object>) value;
         if (set instanceof FrozenSet<Object> edited
                 && previous instanceof FrozenSet<?> before
                 && edited.map().isCopyOf(before.map())) {
-            return new FrozenSet<>(edited.map().mapEdits(entry -> Map.entry(freeze.apply(entry.getKey()), true)));
+            return type.frozen(edited.map().mapEdits(entry -> Map.entry(freeze.apply(entry.getKey()), true)));
         }
-        return FrozenSet.of(
-                new FrozenMap.Order(element, scope), set.stream().map(freeze).toList());
+        return type.frozen(set.stream().map(freeze).toList(), scope);
     }
 
     private Object list(JsonType element, List<?> list, @Nullable Object previous, int depth) {

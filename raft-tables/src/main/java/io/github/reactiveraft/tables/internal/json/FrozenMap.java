@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.Map;
+import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -35,12 +36,15 @@ public final class FrozenMap<K, V> extends AbstractMap<K, V> {
     /** The sort keys of the entries that were put since the origin. */
     private final TreePSet<byte[]> edits;
 
-    /** The type of the keys, and what their JSON leaves out. */
-    record Order(JsonType keys, Scope scope) {
+    /** Gives each key the bytes by which it is sorted and told apart. */
+    interface Order {
 
-        byte[] sortKey(Object key) {
-            return CollectionType.sortKey(
-                    keys, key, keys.encode(key, keys instanceof TextualType ? Scope.LENIENT : scope));
+        byte[] sortKey(Object key);
+
+        /** The order of a plain set or a map. The scope says what the JSON of the keys leaves out. */
+        static Order byJson(JsonType keys, Scope scope) {
+            Scope used = keys instanceof TextualType ? Scope.LENIENT : scope;
+            return key -> CollectionType.sortKey(keys, key, keys.encode(key, used));
         }
     }
 
@@ -75,6 +79,25 @@ public final class FrozenMap<K, V> extends AbstractMap<K, V> {
             next = next.plus(order.sortKey(frozen.getKey()), frozen);
         }
         return new FrozenMap<>(order, next, null, NO_EDITS);
+    }
+
+    Order order() {
+        return order;
+    }
+
+    /** The last key; throws {@link NoSuchElementException} if there is none. */
+    K lastKey() {
+        return Objects.requireNonNull(entries.get(entries.lastKey())).getKey();
+    }
+
+    /** The entries before this key. */
+    FrozenMap<K, V> head(K before) {
+        return new FrozenMap<>(order, entries.headMap(order.sortKey(before)), null, NO_EDITS);
+    }
+
+    /** The entries from this key on. */
+    FrozenMap<K, V> tail(K from) {
+        return new FrozenMap<>(order, entries.tailMap(order.sortKey(from)), null, NO_EDITS);
     }
 
     /** Empty for what cannot be a key of this map, such as null. */

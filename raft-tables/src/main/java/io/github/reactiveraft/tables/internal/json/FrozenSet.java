@@ -1,26 +1,18 @@
 package io.github.reactiveraft.tables.internal.json;
 
 import java.util.AbstractSet;
-import java.util.Collection;
 import java.util.Iterator;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The keys of a {@link FrozenMap}, as an immutable set with the same order and the same cheap copies. */
-public final class FrozenSet<E> extends AbstractSet<E> {
+public sealed class FrozenSet<E> extends AbstractSet<E> permits FrozenSortedSet {
 
     private final FrozenMap<E, Boolean> map;
 
     FrozenSet(FrozenMap<E, Boolean> map) {
         this.map = map;
-    }
-
-    static <E> FrozenSet<E> of(FrozenMap.Order order, Collection<E> elements) {
-        return new FrozenSet<>(FrozenMap.of(
-                order,
-                elements.stream().map(element -> Map.entry(element, true)).toList()));
     }
 
     FrozenMap<E, Boolean> map() {

@@ -46,6 +46,10 @@ public final class KeyType {
 
     private static KeyFormat composite(RecordType record, int depth) {
         List<RecordField> fields = record.fields();
+        // Its fields are still being mapped if the sorted set is one of them.
+        if (fields.size() < record.javaType().getRecordComponents().length) {
+            throw new IllegalArgumentException(record.name() + " cannot be sorted, because it contains a SortedSet");
+        }
         List<KeyFormat> formats = new ArrayList<>();
         for (RecordField field : fields) {
             if (!field.isRequired()) {
@@ -126,7 +130,7 @@ public final class KeyType {
         return layout(json);
     }
 
-    private static String layout(JsonType type) {
+    static String layout(JsonType type) {
         return type instanceof RecordType record
                 ? record.fields().stream()
                         .map(field -> layout(field.type()) + " " + field.name())

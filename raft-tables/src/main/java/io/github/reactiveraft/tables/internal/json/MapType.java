@@ -92,7 +92,7 @@ final class MapType extends JsonType {
             }
         }
         if (isFrozen) {
-            return FrozenMap.of(new FrozenMap.Order(keys, scope), entries.values());
+            return FrozenMap.of(FrozenMap.Order.byJson(keys, scope), entries.values());
         }
         Map<Object, Object> map = new LinkedHashMap<>();
         entries.values().forEach(entry -> map.put(entry.getKey(), entry.getValue()));

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -126,6 +127,8 @@ public final class TypeMapper {
             return new OptionalType(arguments.get(0));
         } else if (type == List.class || type == Set.class) {
             return new CollectionType(arguments.get(0), type == Set.class);
+        } else if (type == SortedSet.class) {
+            return CollectionType.sortedSet(arguments.get(0));
         } else if (type == Map.class) {
             return new MapType(arguments.get(0), arguments.get(1));
         } else if (type.isEnum()) {
@@ -147,7 +150,7 @@ public final class TypeMapper {
         return new IllegalArgumentException(
                 type.getTypeName() + " is not supported; use a record, a sealed interface of"
                         + " records, an enum, List, Set, Map, Optional, String, a primitive, byte[], BigDecimal, BigInteger, UUID,"
-                        + " Currency, Locale, URI or a value of java.time");
+                        + " SortedSet, Currency, Locale, URI or a value of java.time");
     }
 
     private RecordType record(List<?> id, Class<?> type, List<JsonType> arguments) {

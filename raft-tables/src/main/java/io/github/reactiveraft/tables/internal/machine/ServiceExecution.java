@@ -3,6 +3,7 @@ package io.github.reactiveraft.tables.internal.machine;
 import io.github.reactiveraft.api.HeapBudget;
 import io.github.reactiveraft.api.LeaderExecution;
 import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.internal.DataCheck;
 import io.github.reactiveraft.api.internal.RoomCheck;
 import io.github.reactiveraft.api.session.LibraryFeature;
 import io.github.reactiveraft.tables.ServiceMessage;
@@ -24,10 +25,14 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Lets the leader of a service run its handlers (ADR 0058). */
-final class ServiceExecution implements LeaderExecution, RoomCheck {
+final class ServiceExecution implements LeaderExecution, RoomCheck, DataCheck {
 
     private static final String TOO_LARGE_TEXT =
             "The request or its answer is too large for the heap of a member: send or ask for less at once, or raise -Xmx on the members";
+
+    private static final String FOREIGN_TEXT = "The log is not that of a service: it was written by a RecordMachine"
+            + " or another state machine, and is unharmed. Run that again, and see 'Move to a service' in"
+            + " docs/operate/rows.md";
 
     private final Supplier<ServiceState> state;
     private final FailureLog failures;
@@ -41,6 +46,7 @@ final class ServiceExecution implements LeaderExecution, RoomCheck {
     private volatile boolean isRolledBack;
     private volatile HeapBudget budget = HeapBudget.UNLIMITED;
     private volatile boolean isNew = true;
+    private volatile boolean hasForeignCommand;
     private volatile long compactionIndex;
     private volatile long byteCount;
     private volatile long heapLimit = Long.MAX_VALUE;
@@ -97,6 +103,17 @@ final class ServiceExecution implements LeaderExecution, RoomCheck {
     /** A request or an answer is copied about as often as a transaction. */
     private boolean isTooLarge(int messageBytes) {
         return messageBytes > TableDefinition.MAX_VALUE_BYTES && messageBytes > budget.messageLimit();
+    }
+
+    /** Before any schema, the log has a command that this service would not have written. */
+    void onForeignCommand() {
+        hasForeignCommand = true;
+    }
+
+    /** A service may have taken such a log over, with its version or its schema. Then its data is what counts. */
+    @Override
+    public Optional<String> foreignData() {
+        return hasForeignCommand && isNew && !isSwitchedOn() ? Optional.of(FOREIGN_TEXT) : Optional.empty();
     }
 
     boolean isSwitchedOn() {

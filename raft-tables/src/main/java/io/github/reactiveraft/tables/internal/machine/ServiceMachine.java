@@ -10,6 +10,7 @@ import io.github.reactiveraft.api.Wakeup;
 import io.github.reactiveraft.api.session.LibraryFeature;
 import io.github.reactiveraft.tables.ServiceMessage;
 import io.github.reactiveraft.tables.Transaction;
+import io.github.reactiveraft.tables.internal.json.InvalidValueException;
 import io.github.reactiveraft.tables.internal.json.Json;
 import io.github.reactiveraft.tables.internal.json.RecordType;
 import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
@@ -54,6 +55,9 @@ public final class ServiceMachine
 
     private static final String HIDDEN_BY_WRAPPER =
             "A wrapper around the service's state machine must pass on leaderExecution(), commandVersion() and commandVersionAt()";
+
+    /** The name of the first command of a {@code RecordMachine}. */
+    private static final String START_OF_RECORDS = BuiltIn.PREFIX + "Start";
 
     private final Definition definition;
     private final Replay replay;
@@ -191,10 +195,24 @@ public final class ServiceMachine
         } else {
             state.moveTo(new ServiceState.Position(
                     history, context.index(), context.timestamp().toEpochMilli()));
+            if (execution.isNew() && !isOwn(bytes.bytes())) {
+                execution.onForeignCommand();
+            }
             outcome = replay.apply(state, bytes.bytes(), context::emit, failures, inspector);
         }
         publish();
         return outcome;
+    }
+
+    private boolean isOwn(byte[] command) {
+        try {
+            String name = Json.tagOf(command);
+            return name.startsWith(BuiltIn.PREFIX)
+                    ? !name.equals(START_OF_RECORDS)
+                    : definition.commands().containsKey(name);
+        } catch (InvalidValueException untagged) {
+            return false;
+        }
     }
 
     @Override
@@ -281,7 +299,7 @@ public final class ServiceMachine
                     definition.logName(),
                     HIDDEN_BY_WRAPPER);
         }
-        if (logsWrites && !execution.isSwitchedOn()) {
+        if ((logsWrites && !execution.isSwitchedOn()) || execution.foreignData().isPresent()) {
             return Optional.empty();
         }
         // The first schema cannot wait for all members, because a cluster may start with a majority.

@@ -10,7 +10,6 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -51,7 +50,7 @@ public record RecordDefinition<S>(
      * The names and descriptions of all that replicas must agree on. Queries are not among it, because one replica
      * answers each. Throws {@link IllegalArgumentException} if two types have one name.
      */
-    SortedMap<String, String> describe() {
+    Elements describe() {
         Elements elements = new Elements(Set.of());
         elements.add("the state", stateType.name());
         stateType.describe(elements);
@@ -66,7 +65,7 @@ public record RecordDefinition<S>(
         events.values().forEach(event -> describe(EVENT, event, elements));
         refusals.values().forEach(refusal -> describe(REFUSAL, refusal, elements));
         features.forEach(feature -> elements.add(FEATURE + feature, "on"));
-        return elements.toMap();
+        return elements;
     }
 
     private static void describe(String kind, RecordType type, Elements elements) {

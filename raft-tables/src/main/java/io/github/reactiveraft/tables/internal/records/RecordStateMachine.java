@@ -29,6 +29,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -80,6 +81,11 @@ public final class RecordStateMachine<S> extends SimpleStateMachine<State<S>, Co
                 new OwnCommand.Start(Json.text(states.encode(first))),
                 new OwnCommand.Upgrade(first.schema().elements()));
         return () -> new RecordStateMachine<>(release);
+    }
+
+    /** The record of a declared refusal, by its stored name; null if there is none. */
+    public @Nullable RecordType refusal(String name) {
+        return release.definition().refusals().get(name);
     }
 
     private static Stream<Signature> signatures(Map<String, ? extends Handler<?>> handlers) {
@@ -193,7 +199,7 @@ public final class RecordStateMachine<S> extends SimpleStateMachine<State<S>, Co
 
     @Override
     public Map<String, Long> figures() {
-        Map<String, Long> figures = new TreeMap<>();
+        Map<String, Long> figures = new TreeMap<>(super.figures());
         if (state().revision() > 1) {
             figures.put(ApplicationSwitch.FINAL_SCHEMA.figure(), state().revision());
         }

@@ -1,6 +1,7 @@
 package io.github.reactiveraft.tables.internal.records;
 
 import io.github.reactiveraft.api.Codec;
+import io.github.reactiveraft.tables.internal.json.Elements;
 import io.github.reactiveraft.tables.internal.json.Freezer;
 import io.github.reactiveraft.tables.internal.json.InvalidValueException;
 import io.github.reactiveraft.tables.internal.json.Json;
@@ -49,7 +50,14 @@ final class StateCodec<S> implements Codec<StateCodec.State<S>> {
     /** Throws {@link IllegalArgumentException} if the definition or its initial state cannot be stored. */
     StateCodec(RecordDefinition<S> definition) {
         this.definition = definition;
-        this.own = definition.describe();
+        Elements elements = definition.describe();
+        this.own = elements.toMap();
+        elements.setsOfRecords()
+                .forEach(element -> LOG.warn(
+                        "The RecordMachine of {} has a Set<{}>, whose order is that of the JSON text, so 10 comes before"
+                                + " 2. If the order matters, use a SortedSet, in a new field if a cluster has this one",
+                        definition.stateClass().getName(),
+                        element));
         RecordSchema schema = RecordSchema.of(own, own);
         this.initial = new State<>(schema, freeze(schema, definition.initial(), null), 0);
     }
@@ -108,7 +116,7 @@ final class StateCodec<S> implements Codec<StateCodec.State<S>> {
         if (Json.text(bytes).equals("{}")) {
             return initial;
         }
-        Map<String, byte[]> parts = RawJson.fields(bytes);
+        Map<String, byte[]> parts = bytes.length > 0 && bytes[0] == '{' ? RawJson.fields(bytes) : Map.of();
         byte[] inForce = parts.get("in-force");
         byte[] value = parts.get("state");
         if (inForce == null || value == null) {

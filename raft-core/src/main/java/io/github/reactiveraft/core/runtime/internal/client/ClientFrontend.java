@@ -155,6 +155,11 @@ public final class ClientFrontend<C, Q, R> {
         wakeups.applied(term);
     }
 
+    /** See {@link CommandValidator#switching}. */
+    public void switching(boolean isSwitching) {
+        validator.switching(isSwitching);
+    }
+
     public ProposalQueue<R> proposals() {
         return proposals;
     }

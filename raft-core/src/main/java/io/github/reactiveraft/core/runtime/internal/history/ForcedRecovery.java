@@ -22,6 +22,7 @@ import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.group.GroupStorage;
 import io.github.reactiveraft.core.runtime.internal.identity.ClusterOptions;
 import io.github.reactiveraft.core.runtime.internal.loop.Throttle;
+import io.github.reactiveraft.core.runtime.internal.state.ReplayCheck;
 import io.github.reactiveraft.core.runtime.internal.state.SnapshotCatalog;
 import io.github.reactiveraft.core.runtime.internal.state.SnapshotDigests;
 import java.nio.ByteBuffer;
@@ -52,6 +53,7 @@ public final class ForcedRecovery {
     private final Recovered old;
     private final ClusterIdentityStorage identities;
     private final Replica<?, ?> replica;
+    private final ReplayCheck check;
     private final SnapshotMeta first;
     private long lastApplied;
 
@@ -60,13 +62,15 @@ public final class ForcedRecovery {
             GroupStorage storage,
             Recovered old,
             ClusterIdentityStorage identities,
-            Replica<?, ?> replica) {
+            StateMachine<?, ?, ?> machine) {
         this.group = group;
         this.storage = storage;
         this.old = old;
         this.identities = identities;
-        this.replica = replica;
+        this.replica = new Replica<>(machine, () -> {}, SnapshotDigests.areUsed(group, storage), group.tuning());
+        this.check = ReplayCheck.of(group, storage, machine);
         this.lastApplied = old.snapshot() == null ? 0 : old.snapshot().index();
+        check.onRestoring(lastApplied);
         long now = Math.max(group.time().wallMillis(), old.lastTimestamp());
         this.first = new SnapshotMeta(
                 new EntryId(lastRun(old).term(), FirstSnapshotWriter.indexAfter(old.lastIndex(), now)),
@@ -91,19 +95,13 @@ public final class ForcedRecovery {
             return Mono.just(found);
         }
         group.host().onForcedRecovery();
-        boolean usesDigests = SnapshotDigests.areUsed(group, storage);
         return storage.onIo(() -> storage.log()
                         .clusterIdentity()
                         .filter(ids ->
                                 options.maxFeatureLevel() > 0 || ids.read().isPresent()))
                 .flatMap(Mono::justOrEmpty)
                 .publishOn(group.loop())
-                .flatMap(ids -> new ForcedRecovery(
-                                group,
-                                storage,
-                                found,
-                                ids,
-                                new Replica<>(machine, () -> {}, usesDigests, group.tuning()))
+                .flatMap(ids -> new ForcedRecovery(group, storage, found, ids, machine)
                         .run()
                         // After a success, every start begins by restoring the new snapshot.
                         .doOnError(failure -> group.use().changing())
@@ -138,6 +136,7 @@ public final class ForcedRecovery {
                         .publishOn(group.loop())
                         .flatMap(entries -> group.threads().change(() -> apply(entries)))
                         .repeat(() -> lastApplied < old.lastIndex()))
+                .then(Mono.fromRunnable(replica::requireOwnData))
                 .then(group.host().completeRecoveredState(group.loop()))
                 .then(Mono.defer(this::startHistory));
     }
@@ -155,6 +154,11 @@ public final class ForcedRecovery {
     private long apply(EntryBatch entries) {
         while (lastApplied < entries.lastIndex()) {
             replica.apply(entries, ++lastApplied);
+            check.onApplied(entries.term(lastApplied), lastApplied, false);
+            if (check.isDue()) {
+                replica.endBatch();
+                check.verify(replica);
+            }
             if (lastApplied % group.tuning().intOf(Limit.BLOCKING_BATCH_ENTRIES) == 0) {
                 replica.endBatch();
             }

@@ -11,6 +11,7 @@ import io.github.reactiveraft.core.runtime.internal.loop.StatusPublisher;
 import io.github.reactiveraft.core.runtime.internal.peer.PeerClients;
 import io.github.reactiveraft.core.runtime.internal.role.Followers;
 import java.util.Collections;
+import java.util.Optional;
 import reactor.core.publisher.Mono;
 
 /**
@@ -65,6 +66,11 @@ public final class MembershipManager {
     /** See {@link VersionSwitch#first}. */
     public Mono<?> firstVersion() {
         return versions.first();
+    }
+
+    /** The attempt to switch the command version at once; empty if none is due. On the loop only. */
+    public Optional<Mono<?>> dueVersionSwitch() {
+        return versions.isDue() ? Optional.of(versions.raise()) : Optional.empty();
     }
 
     /**

@@ -154,6 +154,28 @@ public final class UpgradeCommandSwitch<C> {
         return !hasAnnouncedRollback && execution != null && execution.isRolledBack();
     }
 
+    /** Whether this node is the only member, and none is about to be added. */
+    public boolean isAlone() {
+        Set<NodeId> all = VersionSwitch.everybody(loop.view().membership());
+        return all.size() == 1 && all.contains(group.self());
+    }
+
+    /** Whether the state machine has a command to submit. */
+    public boolean isDue() {
+        return command.isPresent();
+    }
+
+    /** Submits the command at once, and then each other one that follows from it. */
+    public Mono<Void> submitNow() {
+        return submitUnless(Bytes.empty());
+    }
+
+    private Mono<Void> submitUnless(Bytes submitted) {
+        return loop.call(() -> offer)
+                .filter(next -> !next.equals(submitted))
+                .flatMap(next -> attempt().flatMap(index -> submitUnless(next)));
+    }
+
     private Mono<Long> attempt() {
         if (loop.view().role() != Role.LEADER || isHeld.getAsBoolean() || command.isEmpty()) {
             return Mono.empty();

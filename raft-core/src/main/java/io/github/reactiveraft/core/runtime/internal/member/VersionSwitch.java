@@ -66,7 +66,7 @@ final class VersionSwitch {
     /** Tries after each election timeout, until this node's own version is in force. */
     Flux<CommandVersions> attempts() {
         Mono<CommandVersions> attempt = Mono.delay(group.timing().electionTimeoutMax(), group.loop())
-                .filter(waited -> loop.view().role() == Role.LEADER && allowedByHosts() > replica.commandVersion())
+                .filter(waited -> isDue())
                 .flatMap(waited -> raise())
                 .onErrorResume(RaftException.class, refused -> {
                     LOG.debug(
@@ -74,6 +74,11 @@ final class VersionSwitch {
                     return Mono.empty();
                 });
         return isAhead() ? attempt.repeat(this::isAhead) : Flux.empty();
+    }
+
+    /** Whether this node leads, and may use a higher version than the one in force. */
+    boolean isDue() {
+        return loop.view().role() == Role.LEADER && allowedByHosts() > replica.commandVersion();
     }
 
     private int allowedByHosts() {

@@ -82,8 +82,11 @@ public final class NodeHost<C, Q, R> {
 
     /** The storage closes on the io thread, and so after the writes in progress. */
     private Mono<Void> stop() {
-        Mono<Void> rest =
-                Mono.defer(transport::stop).then(context.files().close()).then(storage.runOnIo(storage.log()::close));
+        Mono<Void> rest = Mono.defer(group::takeLastDigest)
+                .then(Mono.defer(transport::stop))
+                .then(Mono.defer(group::storeLastDigest))
+                .then(context.files().close())
+                .then(storage.runOnIo(storage.log()::close));
         return (context.threads() instanceof BlockingThreads ? machineIdle().then(rest) : rest)
                 .doFirst(context.heap()::close)
                 .doOnTerminate(context.use()::end);

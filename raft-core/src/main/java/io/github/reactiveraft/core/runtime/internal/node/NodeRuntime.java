@@ -10,6 +10,7 @@ import io.github.reactiveraft.api.NodeMetrics;
 import io.github.reactiveraft.api.RaftAdmin;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.StateMachine;
+import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.api.model.Recovered;
 import io.github.reactiveraft.api.model.SnapshotMeta;
 import io.github.reactiveraft.api.session.ProblemCode;
@@ -30,6 +31,7 @@ import io.github.reactiveraft.core.runtime.internal.member.MembershipRequests;
 import io.github.reactiveraft.core.runtime.internal.monitor.ListenerMetrics;
 import io.github.reactiveraft.core.runtime.internal.monitor.NodeMeters;
 import io.github.reactiveraft.core.runtime.internal.peer.MemberHeaps;
+import io.github.reactiveraft.core.runtime.internal.peer.MessageType;
 import io.github.reactiveraft.core.runtime.internal.state.DivergenceDetector;
 import io.github.reactiveraft.core.runtime.internal.watch.LocalWatches;
 import io.github.reactiveraft.core.runtime.internal.watch.StaleWatchGuard;
@@ -37,6 +39,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.slf4j.ILoggerFactory;
 import org.slf4j.Logger;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 
@@ -56,6 +59,7 @@ public final class NodeRuntime<C, Q, R> {
     private final StateParts<C, Q, R> state;
     private final RequestParts<C, Q, R> requests;
 
+    private final FirstProposals firstProposals;
     private final RaftLoop loop;
     private final StatusPublisher publisher;
     private final GracefulShutdown shutdown;
@@ -64,6 +68,7 @@ public final class NodeRuntime<C, Q, R> {
 
     private final Sinks.One<Void> terminated = Sinks.one();
     private boolean isStopping;
+    private volatile boolean isClosedInOrder;
 
     /**
      * Builds the parts from what the storage held; nothing runs yet. The order matters: the {@code new…} methods read
@@ -93,6 +98,7 @@ public final class NodeRuntime<C, Q, R> {
         shutdown = new GracefulShutdown(group, loop, publisher, () -> stop(new RaftException.Closed(group.self())));
         state = new StateParts<>(replication, machine, Mono.defer(this::versions));
         requests = new RequestParts<>(replication, state, loggers);
+        firstProposals = new FirstProposals(replication, state, requests);
         effects = newEffectRunner();
         control = newControl();
     }
@@ -174,7 +180,10 @@ public final class NodeRuntime<C, Q, R> {
         }
         loop.follow(state.frontend.wakeups().run(requests.members.firstVersion()), never -> {});
         loop.follow(requests.upgrades.run(state.frontend.reads().caughtUp()), submitted -> {});
-        state.run(requests.upgrades::applied);
+        state.run(slice -> {
+            requests.upgrades.applied();
+            firstProposals.applied(slice.last().term(), state.applier.lastApplied());
+        });
         loop.follow(replication.fetcher.staged(), loop::emit);
         loop.follow(replication.fetcher.withoutRoom(), replication.disk::full);
         loop.follow(state.frontend.reads().answers(), answered -> {});
@@ -238,6 +247,7 @@ public final class NodeRuntime<C, Q, R> {
             return;
         }
         isStopping = true;
+        isClosedInOrder = cause instanceof RaftException.Closed;
         // First, because a client that gets its answer may ask again at once, and must see that the node has ended.
         publisher.close(cause);
         state.frontend.close(cause);
@@ -253,9 +263,31 @@ public final class NodeRuntime<C, Q, R> {
             return storage.runOnIo(storage.log()::markDiverged)
                     .doOnError(failure -> logger.error(
                             "node={} could not mark its data as wrong, so keep it stopped", group.logName(), failure))
-                    .onErrorComplete();
+                    .onErrorComplete()
+                    .and(tellDivergence());
         }
         return cause instanceof RaftException.Fatal ? replication.snapshots.checkAtNextStart() : Mono.empty();
+    }
+
+    /** The fix may change the state of the others too, so they must not expect their present one after a restart. */
+    private Mono<Void> tellDivergence() {
+        return Flux.fromIterable(replication.peers.members())
+                .flatMap(
+                        peer -> peer.ask(
+                                MessageType.DIVERGED.message(), group.timing().heartbeat()),
+                        Membership.MAX_MEMBERS)
+                .onErrorComplete()
+                .then();
+    }
+
+    /** After the stop, while the state machine is still open. The state of a node that has failed proves nothing. */
+    Mono<Void> takeLastDigest() {
+        return isClosedInOrder ? state.digests.takeLast() : Mono.empty();
+    }
+
+    /** After that, and before the storage is closed. */
+    Mono<Void> storeLastDigest() {
+        return isClosedInOrder ? state.recorder.store() : Mono.empty();
     }
 
     private void end(RaftException cause) {

@@ -118,7 +118,7 @@ final class ReplicationParts {
         roles = newRoleFlows(later.isAdmitted());
     }
 
-    private static EntryId lastEntry(Recovered recovered) {
+    static EntryId lastEntry(Recovered recovered) {
         List<TermRun> terms = recovered.termRuns();
         return terms.isEmpty()
                 ? recovered.base()

@@ -97,6 +97,7 @@ record RequestRouter(
             case VERSIONS_IN_FORCE -> memberships.versionsInForce();
             case UPGRADE_COMMAND -> upgrades.answer(message.payload());
             case CHECK_CHANGE -> memberships.check(message.payload());
+            case DIVERGED -> loop.call(digests::onPeerDiverged);
             case HEAP -> Mono.just(MemberHeaps.answer(heap));
             case REPORT -> reporter.answer();
             case IS_PENDING -> frontend.proposals().answerIsPending(message.payload());

@@ -2,8 +2,10 @@ package io.github.reactiveraft.core.runtime.internal.node;
 
 import io.github.reactiveraft.api.CommandVersions;
 import io.github.reactiveraft.api.NodeMetrics;
+import io.github.reactiveraft.api.Role;
 import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.api.model.SnapshotMeta;
+import io.github.reactiveraft.core.protocol.RaftView;
 import io.github.reactiveraft.core.replicated.Applied;
 import io.github.reactiveraft.core.replicated.Replica;
 import io.github.reactiveraft.core.runtime.internal.admin.Erasures;
@@ -13,10 +15,14 @@ import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.loop.RaftLoop;
 import io.github.reactiveraft.core.runtime.internal.loop.StatusPublisher;
 import io.github.reactiveraft.core.runtime.internal.loop.Stopwatch;
+import io.github.reactiveraft.core.runtime.internal.monitor.NodeHealth;
 import io.github.reactiveraft.core.runtime.internal.monitor.NodeMeters;
 import io.github.reactiveraft.core.runtime.internal.state.Applier;
+import io.github.reactiveraft.core.runtime.internal.state.DigestRecorder;
 import io.github.reactiveraft.core.runtime.internal.state.DivergenceDetector;
 import io.github.reactiveraft.core.runtime.internal.state.LogCompaction;
+import io.github.reactiveraft.core.runtime.internal.state.ReplayCheck;
+import io.github.reactiveraft.core.runtime.internal.state.ReplayedChanges;
 import io.github.reactiveraft.core.runtime.internal.state.SnapshotCatalog;
 import io.github.reactiveraft.core.runtime.internal.state.SnapshotDigests;
 import io.github.reactiveraft.core.runtime.internal.state.SnapshotRequests;
@@ -26,6 +32,7 @@ import io.github.reactiveraft.core.runtime.internal.watch.ChangeRing;
 import io.github.reactiveraft.core.runtime.internal.watch.ChangeTopics;
 import io.github.reactiveraft.core.runtime.internal.watch.LocalWatches;
 import io.github.reactiveraft.core.runtime.internal.watch.WatchRegistry;
+import java.util.function.Consumer;
 import reactor.core.publisher.Mono;
 
 /**
@@ -39,13 +46,16 @@ final class StateParts<C, Q, R> {
     final WatchRegistry<R> watches;
     final LocalWatches<R> localWatches;
     final Replica<C, R> replica;
+    final ReplayCheck replay;
     final StateDigests<R> digests;
+    final DigestRecorder recorder;
     final Applier<C, R> applier;
     final SnapshotTaker taker;
     final SnapshotRequests snapshotRequests;
     final LogCompaction compaction;
     final Erasures erasures;
 
+    private final ReplayedChanges<R> changes;
     private final ExecutionStage<R> executions;
     private final ReplicationParts replication;
     private final GroupContext group;
@@ -68,10 +78,19 @@ final class StateParts<C, Q, R> {
         localWatches = new LocalWatches<>(watches, machine::resultCodec, frontend::ownForwardedIndex);
         replica = new Replica<>(
                 machine, group.use()::changing, SnapshotDigests.areUsed(group, replication.storage), group.tuning());
-        digests = new StateDigests<>(group, replica, machine.resultCodec());
+        replay = ReplayCheck.of(group, replication.storage, machine);
+        digests = new StateDigests<>(group, replica, machine.resultCodec(), replay);
+        recorder = new DigestRecorder(group, replication.storage, replay);
+        changes = new ReplayedChanges<>(
+                replay,
+                machine.resultCodec(),
+                group.limits().watchBytes(),
+                (emitted, index) -> watches.applied(index, emitted));
         Stopwatch applies = meters.stopwatch(NodeMetrics.Listener::applied);
         applier = new Applier<>(group, replication.cache, replica, snapshots, digests, applies, this::publish);
         taker = newSnapshotTaker();
+        taker.postponeWhile(() -> replay.isPending() || replica.foreignData().isPresent());
+        frontend.reads().waiters().postponeWhile(() -> replay.isPending() && applier.hasBegun());
         snapshotRequests = new SnapshotRequests(group, loop, publisher, applier, taker, snapshots);
         compaction = new LogCompaction(snapshotRequests, replica);
         erasures = new Erasures(
@@ -94,11 +113,11 @@ final class StateParts<C, Q, R> {
     private WatchRegistry<R> newWatchRegistry() {
         SnapshotMeta snapshot = snapshots.newest();
         // The changes before this state are not told to anybody.
-        ChangeRing<R> changes = new ChangeRing<>(
+        ChangeRing<R> ring = new ChangeRing<>(
                 machine.resultCodec(), group.limits().watchBytes(), snapshot == null ? 0 : snapshot.index());
         return new WatchRegistry<>(
                 group.self(),
-                changes,
+                ring,
                 loop::execute,
                 frontend.reads().caughtUp(),
                 ChangeTopics.of(machine),
@@ -121,7 +140,7 @@ final class StateParts<C, Q, R> {
      *
      * @param afterApply runs each time that the state has moved on, before the node's status shows that
      */
-    void run(Runnable afterApply) {
+    void run(Consumer<Applier.Slice> afterApply) {
         loop.follow(executions.batches(), proposed -> {});
         loop.follow(compaction.run(), adopted -> {});
         loop.follow(erasures.run(), erased -> {});
@@ -132,19 +151,27 @@ final class StateParts<C, Q, R> {
         loop.follow(snapshots.voiding().retries(), never -> {});
         loop.follow(group.files().damage().publishOn(group.loop()).flux(), never -> {});
         loop.follow(replication.storage.lostFiles(group).flux(), never -> {});
-        DivergenceDetector divergence = new DivergenceDetector(group, replication.peers::members, loop::view);
+        DivergenceDetector divergence =
+                new DivergenceDetector(group, replication.peers::members, loop::view, recorder::onCompared);
         loop.follow(divergence.differences(digests.taken()), warned -> {});
+        loop.follow(digests.divergences(), recorder::onCompared);
+        loop.follow(recorder.run(), stored -> {});
+        loop.follow(digests.taken(), taken -> recorder.wake());
     }
 
     /** Passes on what an applied entry produced: changes for watchers, and a result for its proposer. */
     private void publish(Applied<R> applied, long index) {
-        watches.applied(index, applied.changes());
+        changes.applied(index, applied.changes());
         frontend.proposals().applied(index, applied);
     }
 
     /** Tells those that wait for the state that it has moved on. */
-    private void applied(Applier.Slice slice, Runnable afterApply) {
+    private void applied(Applier.Slice slice, Consumer<Applier.Slice> afterApply) {
+        if (replica.foreignData().isPresent() && hasWholeLog(slice)) {
+            replica.requireOwnData();
+        }
         if (slice.isRestored()) {
+            changes.restored();
             watches.restored(applier.lastApplied(), snapshots.newest());
         }
         taker.applied(slice);
@@ -153,8 +180,17 @@ final class StateParts<C, Q, R> {
         replication.roles.followers().announceCommit(applier.lastApplied(), watches.lastWithTopic());
         frontend.applied(slice.last().term());
         frontend.reads().waiters().applied(applier.lastApplied());
-        afterApply.run();
+        afterApply.accept(slice);
         replication.health.applied(applier.lastApplied(), loop.view());
         replication.publisher.applied(applier.lastApplied());
+    }
+
+    /** Whether the state has all entries of earlier terms, and those that the leader has lately called committed. */
+    private boolean hasWholeLog(Applier.Slice slice) {
+        RaftView view = loop.view();
+        NodeHealth health = replication.health;
+        health.applied(applier.lastApplied(), view);
+        return slice.last().term() == view.term()
+                && (view.role() == Role.LEADER || health.applyLag() == 0 || health.isRecent(view));
     }
 }

@@ -49,6 +49,8 @@ public enum MessageType {
     RESIGNING(14),
     /** Asks the leader to submit several commands. Without any, it asks whether the leader knows this message. */
     SUBMIT_BATCH(15),
+    /** Tells any member that the sender stops because its state is not that of the majority. */
+    DIVERGED(16),
     /** Asks the leader to hand over, perhaps to a member that the payload names. */
     TRANSFER('T');
 
@@ -70,7 +72,10 @@ public enum MessageType {
      * Whether a missing answer says nothing about the receiver: it calls other members first, or nobody waits for it.
      */
     static boolean mayGoUnanswered(PeerMessage message) {
-        return message.type() == RESIGNING.code || message.type() == CALL_BACK.code || message.type() == CAN_LEAD.code;
+        return message.type() == RESIGNING.code
+                || message.type() == DIVERGED.code
+                || message.type() == CALL_BACK.code
+                || message.type() == CAN_LEAD.code;
     }
 
     /** Whether a leader asks this of a node that it has not admitted yet. The answer says nothing about any cluster. */

@@ -25,6 +25,7 @@ public final class CommandValidator<C> {
     private final RoomCheck room;
 
     private volatile long appliedTerm;
+    private volatile boolean isSwitching;
 
     public CommandValidator(NodeId self, StateMachine<C, ?, ?> machine, PayloadCodec payloads, RaftLoop loop) {
         this.self = self;
@@ -38,6 +39,11 @@ public final class CommandValidator<C> {
     /** Entries were applied, the last of which has this term; on the loop. */
     public void applied(long term) {
         appliedTerm = term;
+    }
+
+    /** Sets whether the state may be about to switch to this release, so that its refusals are not final. */
+    public void switching(boolean value) {
+        isSwitching = value;
     }
 
     /** A command that no replica can decode, now or after a restart, must not get into the log. */
@@ -81,7 +87,7 @@ public final class CommandValidator<C> {
     }
 
     private boolean isCurrent() {
-        return appliedTerm == loop.view().term();
+        return !isSwitching && appliedTerm == loop.view().term();
     }
 
     private RaftException refusal(Throwable thrown, boolean isCurrent) {

@@ -20,6 +20,9 @@ public abstract class PendingEntries<R> implements Disposable {
     /** Whether its commands come from another process, which may send their tickets again. */
     boolean isRepeatable;
 
+    /** Whether the node itself proposes it, and no caller. */
+    boolean isOwn;
+
     /** If not null, its one command fails with this, unless it repeats a pending ticket, which may be in the log. */
     @Nullable
     Supplier<RaftException> refusal;

@@ -3,6 +3,7 @@ package io.github.reactiveraft.core.runtime.internal.proposal;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftLimits;
+import io.github.reactiveraft.api.Role;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.EntryType;
 import io.github.reactiveraft.api.model.Proposal;
@@ -45,13 +46,25 @@ public final class ProposalQueue<R> {
     /** What has arrived, without repetitions. */
     private final Queue<PendingEntries<R>> queue = new ArrayDeque<>();
 
+    /** What waits for the {@link Gate}; bounded like what arrives. */
+    private final Queue<PendingEntries<R>> held = new ArrayDeque<>();
+
     private final PendingTickets<R> tickets = new PendingTickets<>(this::enqueue);
     private final AtomicBoolean isScheduled = new AtomicBoolean();
     private final EntryOutcomes<R> outcomes;
     private @Nullable RaftException closed;
     private @Nullable Stage stage;
     private Predicate<Bytes> isUrgentCommand = command -> false;
+    private Gate gate = Gate.OPEN;
     private volatile long lastApplied;
+
+    /** Which requests a leader proposes. The others wait. */
+    public enum Gate {
+        CLOSED,
+        /** Those of the node itself, which come through {@link #append}. */
+        OWN_ENTRIES,
+        OPEN
+    }
 
     /** Takes the requests from the queue, and offers other entries in their place. On the loop. */
     public interface Stage {
@@ -108,7 +121,35 @@ public final class ProposalQueue<R> {
      * Proposes an entry that is no command likewise, and returns its index. It counts even if nobody waits any more.
      */
     public Mono<Long> append(Proposal entry, Runnable end) {
-        return Mono.create(sink -> enqueue(new Pending<>(entry, () -> true, (index, applied) -> index, sink, end)));
+        return Mono.create(sink -> {
+            Pending<R, Long> pending = new Pending<>(entry, () -> true, (index, applied) -> index, sink, end);
+            pending.isOwn = true;
+            enqueue(pending);
+        });
+    }
+
+    /** Sets what is proposed from now on. */
+    public void gate(Gate next) {
+        gate = next;
+        passHeld();
+    }
+
+    private void passHeld() {
+        if (held.isEmpty()) {
+            return;
+        }
+        List<PendingEntries<R>> waiting = List.copyOf(held);
+        held.clear();
+        waiting.forEach(this::add);
+        loop.execute(this::offerAll);
+    }
+
+    private void add(PendingEntries<R> request) {
+        boolean passes = gate == Gate.OPEN
+                || (gate == Gate.OWN_ENTRIES && request.isOwn)
+                || closed != null
+                || loop.view().role() != Role.LEADER;
+        (passes ? queue : held).add(request);
     }
 
     /** Proposes a session likewise, and returns its number. */
@@ -224,7 +265,7 @@ public final class ProposalQueue<R> {
         for (PendingEntries<R> next = arriving.poll(); next != null; next = arriving.poll()) {
             PendingEntries<R> admitted = next.isRepeatable || next.refusal != null ? tickets.admit(next) : next;
             if (admitted != null) {
-                queue.add(admitted);
+                add(admitted);
             }
         }
     }
@@ -266,6 +307,7 @@ public final class ProposalQueue<R> {
     /** The role has changed. */
     public void leadershipLost() {
         outcomes.onLeadershipLost();
+        passHeld();
         if (stage != null) {
             stage.wake();
         }

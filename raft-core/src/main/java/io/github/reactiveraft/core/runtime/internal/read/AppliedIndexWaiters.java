@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
@@ -42,6 +43,7 @@ public final class AppliedIndexWaiters {
 
     private long lastApplied;
     private long restoringIndex;
+    private BooleanSupplier isInQuestion = () -> false;
     private @Nullable RaftException closed;
 
     /** @param answerer gets each read whose index is reached, with the index of the state */
@@ -83,6 +85,11 @@ public final class AppliedIndexWaiters {
         restoringIndex = Math.max(restoringIndex, snapshot.index());
     }
 
+    /** Lets reads wait while the state may be wrong. The condition must end only when entries are applied. */
+    public void postponeWhile(BooleanSupplier condition) {
+        isInQuestion = condition;
+    }
+
     long lastApplied() {
         return lastApplied;
     }
@@ -93,7 +100,7 @@ public final class AppliedIndexWaiters {
     }
 
     boolean isReadable() {
-        return restoringIndex <= lastApplied;
+        return restoringIndex <= lastApplied && !isInQuestion.getAsBoolean();
     }
 
     /** While reads wait, checks them whenever the core's view has changed, and at intervals. */

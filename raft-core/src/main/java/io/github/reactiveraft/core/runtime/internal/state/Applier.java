@@ -43,6 +43,7 @@ public final class Applier<C, R> {
     private long commitIndex;
     private long lastApplied;
     private boolean isInBlockingBatch;
+    private boolean hasBegun;
     private long appliedAt;
     private boolean isSilent;
 
@@ -102,6 +103,11 @@ public final class Applier<C, R> {
         return isInBlockingBatch;
     }
 
+    /** Whether it has begun to apply entries, so that the state may be neither the first one nor a snapshot's. */
+    public boolean hasBegun() {
+        return hasBegun;
+    }
+
     /** Everything up to this index is committed, and on disk here; on the loop only. */
     public void commit(long index) {
         commitIndex = index;
@@ -123,15 +129,18 @@ public final class Applier<C, R> {
 
     /** Applies entries, and emits each slice. Fails if the log cannot be read or the state machine throws. */
     public Flux<Slice> applied() {
-        return drain.rounds(this::slice, this::hasMore).doOnNext(slice -> {
-            endJoinIfOver();
-            appliedAt = group.time().nanos();
-            isSilent = false;
-            silences.wake();
-            sessionCount = replica.sessionCount();
-            group.heap().keepsReplies(replica.replyBytes());
-            loaded = loaded.lastIndex() > lastApplied ? loaded : EntryBatch.empty();
-        });
+        // A close may overtake the failure, and must not take the digest of a state that is half changed.
+        return drain.rounds(this::slice, this::hasMore)
+                .doOnError(failure -> digests.forget())
+                .doOnNext(slice -> {
+                    endJoinIfOver();
+                    appliedAt = group.time().nanos();
+                    isSilent = false;
+                    silences.wake();
+                    sessionCount = replica.sessionCount();
+                    group.heap().keepsReplies(replica.replyBytes());
+                    loaded = loaded.lastIndex() > lastApplied ? loaded : EntryBatch.empty();
+                });
     }
 
     /** Never ends. It has a digest taken when no entry has come for a period, and has no timer after that. */
@@ -161,7 +170,7 @@ public final class Applier<C, R> {
         endJoinIfOver();
         SnapshotMeta snapshot = snapshots.newest();
         if (snapshot != null && snapshot.index() > lastApplied) {
-            digests.forget();
+            digests.onRestoring(snapshot.index());
             group.heap().endJoin();
             return snapshots
                     .restore(snapshot, replica)
@@ -180,6 +189,7 @@ public final class Applier<C, R> {
                         && !group.heap().tryJoin(group.time().nanos()))) {
             return Mono.delay(MEMORY_PAUSE, group.loop()).then(Mono.empty());
         }
+        hasBegun = true;
         return group.threads() instanceof BlockingThreads
                 ? available().flatMap(this::applyBlocking)
                 : available().map(entries -> stopwatch.time(() -> apply(entries)));

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -42,9 +43,17 @@ public final class DivergenceDetector {
     private final Supplier<List<PeerClient>> peers;
     private final Supplier<RaftView> view;
     private final FailingTasks.Task agreeing;
+    private final Consumer<Boolean> compared;
     private boolean hasWarned;
 
     public DivergenceDetector(GroupContext group, Supplier<List<PeerClient>> peers, Supplier<RaftView> view) {
+        this(group, peers, view, isDifferent -> {});
+    }
+
+    /** @param compared gets true when any member has another digest, and false when all members have the same */
+    public DivergenceDetector(
+            GroupContext group, Supplier<List<PeerClient>> peers, Supplier<RaftView> view, Consumer<Boolean> compared) {
+        this.compared = compared;
         this.group = group;
         this.peers = peers;
         this.view = view;
@@ -68,6 +77,7 @@ public final class DivergenceDetector {
                 .scan(
                         Tally.of(group.self(), own),
                         (tally, reply) -> tally.with(reply.from().node(), ((Digest) reply.response()).value()))
+                .doOnNext(this::report)
                 .doOnNext(this::requireAgreement)
                 .last();
     }
@@ -89,6 +99,16 @@ public final class DivergenceDetector {
                 && reply.response() instanceof Digest digest
                 && digest.isKnown()
                 && digest.index() == index;
+    }
+
+    private void report(Tally tally) {
+        if (!tally.isUnanimous()) {
+            compared.accept(true);
+        } else if (tally.values()
+                .keySet()
+                .containsAll(view.get().membership().members().keySet())) {
+            compared.accept(false);
+        }
     }
 
     private void requireAgreement(Tally tally) {

@@ -18,6 +18,7 @@ import io.github.reactiveraft.core.runtime.internal.group.GroupStorage;
 import io.github.reactiveraft.core.runtime.internal.loop.Throttle;
 import java.nio.ByteBuffer;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +44,7 @@ public final class SnapshotTaker {
     private final Sinks.Many<Long> failures = Sinks.many().multicast().directBestEffort();
     private final Sinks.Many<Mono<SnapshotMeta>> captures =
             Sinks.many().unicast().onBackpressureBuffer();
+    private BooleanSupplier isInQuestion = () -> false;
     private long entryCount;
     private long byteCount;
     private boolean isTaking;
@@ -73,6 +75,11 @@ public final class SnapshotTaker {
         this.throttle = throttle;
         this.trailing = new TrailingLog(group.settings().snapshots());
         this.taking = group.failing().task();
+    }
+
+    /** Puts off snapshots while the state may be wrong, because they would replace a log that is right. */
+    public void postponeWhile(BooleanSupplier condition) {
+        isInQuestion = condition;
     }
 
     /** These commands were applied last; none if a snapshot was restored. No other is applied before this returns. */
@@ -141,6 +148,10 @@ public final class SnapshotTaker {
             return;
         }
         if (replica.isWithinCommand()) {
+            isWanted = true;
+            return;
+        }
+        if (isInQuestion.getAsBoolean()) {
             isWanted = true;
             return;
         }

@@ -3,6 +3,7 @@ package io.github.reactiveraft.core.runtime.internal.state;
 import static reactor.core.publisher.Sinks.EmitFailureHandler.FAIL_FAST;
 
 import io.github.reactiveraft.api.Codec;
+import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.EntryBatch;
 import io.github.reactiveraft.api.model.EntryId;
 import io.github.reactiveraft.api.model.RaftRequest.GetDigest;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 
 /**
@@ -37,7 +39,10 @@ public final class StateDigests<R> {
     private final GroupContext group;
     private final Replica<?, R> replica;
     private final Codec<R> results;
+    private final ReplayCheck check;
     private final Sinks.Many<Digest> taken = Sinks.many().multicast().directBestEffort();
+    private final Sinks.Many<Boolean> divergences = Sinks.many().multicast().directBestEffort();
+
     /** The newest last; replaced, never changed. */
     private volatile List<Digest> kept = List.of();
 
@@ -54,6 +59,12 @@ public final class StateDigests<R> {
     private boolean hasState;
 
     public StateDigests(GroupContext group, Replica<?, R> replica, Codec<R> results) {
+        this(group, replica, results, ReplayCheck.off());
+    }
+
+    /** Until the check has passed, no digest is taken for the peers: the check can tell better what is wrong. */
+    public StateDigests(GroupContext group, Replica<?, R> replica, Codec<R> results, ReplayCheck check) {
+        this.check = check;
         this.group = group;
         this.replica = replica;
         this.results = results;
@@ -71,7 +82,9 @@ public final class StateDigests<R> {
         if (every == 0) {
             return false;
         }
-        hasState |= applied.kind() == Applied.Kind.EXECUTED;
+        boolean isExecuted = applied.kind() == Applied.Kind.EXECUTED;
+        check.onApplied(entries.term(index), index, isExecuted);
+        hasState |= isExecuted;
         if (!hasState && index % every != 0) {
             return false;
         }
@@ -80,23 +93,40 @@ public final class StateDigests<R> {
         last = applied;
         long former = period;
         period = entries.timestamp(index) / PERIOD.toMillis();
+        if (check.isPending()) {
+            return check.isDue();
+        }
         // A node that catches up crosses many periods in a moment, and its peers have forgotten those digests.
         return index % every == 0
                 || (period != former && former != UNKNOWN && group.time().nanos() - takenAt >= PERIOD.toNanos() / 2);
     }
 
-    /** A snapshot is about to replace the state. */
+    /** A snapshot up to this index is about to replace the state. */
+    void onRestoring(long index) {
+        check.onRestoring(index);
+        forget();
+    }
+
+    /** The state is no longer that after the latest entry. */
     void forget() {
         hasState = true;
         last = null;
         period = UNKNOWN;
     }
 
-    /** The digest after the latest entry, unless it was taken already; on the state machine's thread. */
+    /**
+     * The digest after the latest entry, unless it was taken already; on the state machine's thread.
+     *
+     * @throws IllegalStateException if a replay has given another state than the node had before
+     */
     @Nullable
     Digest take() {
+        if (check.isDue()) {
+            check.verify(replica);
+            return null;
+        }
         Applied<R> applied = last;
-        if (applied == null) {
+        if (applied == null || check.isPending()) {
             return null;
         }
         last = null;
@@ -105,7 +135,7 @@ public final class StateDigests<R> {
         String culprit = "digest()";
         try {
             Value value = new Value().add(entry.index()).add(entry.term());
-            replica.digest(value::add);
+            check.onDigest(entry, replica.digest(value::add));
             culprit = "the result codec";
             addOutput(value, applied);
             digesting.succeeded();
@@ -119,6 +149,16 @@ public final class StateDigests<R> {
                     thrown);
             return null;
         }
+    }
+
+    /** Takes a last digest for the next start, if the state has changed. The node must apply no more entries. */
+    public Mono<Void> takeLast() {
+        return check.isOn()
+                ? group.threads()
+                        .look(() -> check.wantsDigest() && take() != null)
+                        .onErrorComplete()
+                        .then()
+                : Mono.empty();
     }
 
     /** Leaves out the result of a repeated command, because replicas that did not execute it need not know it. */
@@ -144,6 +184,17 @@ public final class StateDigests<R> {
     /** Every digest from now on; on the loop. */
     public Flux<Digest> taken() {
         return taken.asFlux();
+    }
+
+    /** A peer has stopped, perhaps before this node could ask for its digest; on the loop. Returns the answer. */
+    public Bytes onPeerDiverged() {
+        divergences.emitNext(true, FAIL_FAST);
+        return Bytes.empty();
+    }
+
+    /** Emits on the loop whenever a peer says that it has diverged. */
+    public Flux<Boolean> divergences() {
+        return divergences.asFlux();
     }
 
     /** Answers a peer; from any thread. */

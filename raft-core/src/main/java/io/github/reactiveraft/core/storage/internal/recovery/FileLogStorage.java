@@ -17,11 +17,13 @@ import io.github.reactiveraft.api.spi.SnapshotWriter;
 import io.github.reactiveraft.api.spi.StorageException;
 import io.github.reactiveraft.api.spi.StorageException.Reason;
 import io.github.reactiveraft.api.spi.StorageIdentity;
+import io.github.reactiveraft.core.internal.files.DigestStorage;
 import io.github.reactiveraft.core.internal.files.ErasableLog;
 import io.github.reactiveraft.core.internal.files.FileManifest;
 import io.github.reactiveraft.core.internal.files.FileSnapshotStorage;
 import io.github.reactiveraft.core.internal.files.FileSnapshotWriter;
 import io.github.reactiveraft.core.internal.files.JournaledLog;
+import io.github.reactiveraft.core.internal.files.StoredDigest;
 import io.github.reactiveraft.core.internal.files.WatchedDirectory;
 import io.github.reactiveraft.core.storage.Disk;
 import io.github.reactiveraft.core.storage.DiskFullException;
@@ -57,7 +59,7 @@ import reactor.core.publisher.Sinks;
  * unknown, and a later successful sync would prove nothing. Only a full disk is harmless, because space is allocated
  * before anything else is changed.
  */
-public final class FileLogStorage implements LogStorage, WatchedDirectory, JournaledLog, ErasableLog {
+public final class FileLogStorage implements LogStorage, WatchedDirectory, JournaledLog, ErasableLog, DigestStorage {
 
     public static final String LOCK = "lock";
 
@@ -330,6 +332,35 @@ public final class FileLogStorage implements LogStorage, WatchedDirectory, Journ
     }
 
     @Override
+    public boolean keepsDigests() {
+        return true;
+    }
+
+    @Override
+    public Optional<StoredDigest> storedDigest() {
+        return Objects.requireNonNull(log).digest().stored();
+    }
+
+    @Override
+    public void storeDigest(StoredDigest digest) {
+        OpenLog open = requireOpen();
+        change(() -> {
+            if (deletedFiles.isInPlace()) {
+                open.digest().store(digest);
+            }
+        });
+    }
+
+    @Override
+    public void voidDigest() {
+        try {
+            requireOpen().digest().delete();
+        } catch (IOException e) {
+            throw failedWrite(e);
+        }
+    }
+
+    @Override
     public void markDiverged() {
         requireOpen();
         try {
@@ -337,6 +368,8 @@ public final class FileLogStorage implements LogStorage, WatchedDirectory, Journ
         } catch (IOException e) {
             throw failedWrite(e);
         }
+        // The repair gives another state.
+        voidDigest();
     }
 
     @Override

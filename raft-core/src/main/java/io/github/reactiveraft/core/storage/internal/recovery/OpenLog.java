@@ -16,6 +16,7 @@ import io.github.reactiveraft.core.storage.internal.file.BackgroundWork;
 import io.github.reactiveraft.core.storage.internal.file.HardStateFile;
 import io.github.reactiveraft.core.storage.internal.file.IdentityFile;
 import io.github.reactiveraft.core.storage.internal.file.LastSync;
+import io.github.reactiveraft.core.storage.internal.file.StateDigestFile;
 import io.github.reactiveraft.core.storage.internal.journal.JournalMark;
 import io.github.reactiveraft.core.storage.internal.journal.JournalReplay;
 import io.github.reactiveraft.core.storage.internal.log.AppendChecks;
@@ -44,6 +45,7 @@ final class OpenLog {
     private final LogIndex index = new LogIndex();
     private final LogAppender appender;
     private final SyncRecorder recorder;
+    private final StateDigestFile digest;
     private final LogReader reader;
     private final SnapshotFiles snapshots;
     private final EntryId lastKnown;
@@ -87,6 +89,10 @@ final class OpenLog {
         }
         Incarnation next = incarnation().opened(identity.newIncarnation());
         this.recorder = new SyncRecorder(disk, records, files.names().contains(LastSync.NAME), next, appender.synced());
+        this.digest = new StateDigestFile(disk, JournalMark.logOf(next));
+        if (files.names().contains(StateDigestFile.NAME)) {
+            digest.takeOver(JournalMark.logBefore(next));
+        }
         files.state().begin(identity.newIncarnation());
     }
 
@@ -96,6 +102,10 @@ final class OpenLog {
 
     OpenIdentityFile identityFile() {
         return identityFile;
+    }
+
+    StateDigestFile digest() {
+        return digest;
     }
 
     LogAppender appender() {

@@ -1,0 +1,81 @@
+package io.github.reactiveraft.core.runtime.internal.state;
+
+import io.github.reactiveraft.api.StateMachine;
+import io.github.reactiveraft.api.spi.StorageException;
+import io.github.reactiveraft.core.internal.files.DigestStorage;
+import io.github.reactiveraft.core.internal.files.StoredDigest;
+import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
+import io.github.reactiveraft.core.runtime.internal.group.GroupStorage;
+import io.github.reactiveraft.core.runtime.internal.loop.DrainLoop;
+import java.time.Duration;
+import java.util.Optional;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/**
+ * Stores the digests that a {@link ReplayCheck} chooses. While replicas differ, it keeps none, because the repair may
+ * give any of them another state. On the loop only, unless a method says otherwise.
+ */
+public final class DigestRecorder {
+
+    /** A busy node takes many digests a second, and stores only the newest after this pause. */
+    private static final Duration PAUSE = Duration.ofSeconds(1);
+
+    private final GroupContext group;
+    private final GroupStorage storage;
+    private final DigestStorage files;
+    private final ReplayCheck check;
+    private final DrainLoop digests = new DrainLoop();
+    private final DrainLoop differences = new DrainLoop();
+    private volatile boolean areReplicasDifferent;
+
+    public DigestRecorder(GroupContext group, GroupStorage storage, ReplayCheck check) {
+        this.group = group;
+        this.storage = storage;
+        this.files = DigestStorage.of(storage.log());
+        this.check = check;
+    }
+
+    /** On the io thread, when the storage was opened. After a run without digests, they may be calculated otherwise. */
+    public static void prepare(GroupContext group, GroupStorage storage, StateMachine<?, ?, ?> machine) {
+        if (!ReplayCheck.hasDigests(group, machine)) {
+            DigestStorage.of(storage.log()).voidDigest();
+        }
+    }
+
+    /** A digest was taken. */
+    public void wake() {
+        digests.wake();
+    }
+
+    /** Either some member has another digest than this one, or all members have the same. */
+    public void onCompared(boolean isDifferent) {
+        areReplicasDifferent = isDifferent;
+        (isDifferent ? differences : digests).wake();
+    }
+
+    /** Never ends, and has a timer only right after a write. A difference does not wait for that. */
+    public Flux<Long> run() {
+        return Flux.merge(digests.rounds(this::storeAndPause), differences.rounds(this::storeAndPause));
+    }
+
+    private Mono<Long> storeAndPause() {
+        return isOutdated() ? store().then(Mono.delay(PAUSE, group.loop())) : Mono.empty();
+    }
+
+    /** Brings the file up to date, and answers on any thread. If that fails, the next digest tries again. */
+    public Mono<Void> store() {
+        return Mono.defer(() -> isOutdated()
+                        ? storage.runOnIo(() -> wanted().ifPresentOrElse(files::storeDigest, files::voidDigest))
+                        : Mono.empty())
+                .onErrorComplete(StorageException.class);
+    }
+
+    private boolean isOutdated() {
+        return check.isOn() && !wanted().equals(files.storedDigest());
+    }
+
+    private Optional<StoredDigest> wanted() {
+        return areReplicasDifferent ? Optional.empty() : check.newest();
+    }
+}

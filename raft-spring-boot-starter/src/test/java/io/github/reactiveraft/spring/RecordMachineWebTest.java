@@ -1,0 +1,117 @@
+package io.github.reactiveraft.spring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import io.github.reactiveraft.api.StateMachine;
+import io.github.reactiveraft.tables.Command;
+import io.github.reactiveraft.tables.Query;
+import io.github.reactiveraft.tables.RecordClient;
+import io.github.reactiveraft.tables.RecordMachine;
+import io.github.reactiveraft.tables.Refusal;
+import io.github.reactiveraft.tables.ServiceMessage;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RestController;
+import reactor.core.publisher.Mono;
+
+/** A record machine as a bean, behind a real web server. */
+class RecordMachineWebTest extends ApplicationFixture {
+
+    record Take(String item, long count) implements Command<Long> {}
+
+    record SoldOut(long left, @JsonIgnore String supplier) {}
+
+    static class Definition {
+
+        @Bean
+        RecordMachine stock() {
+            return RecordMachine.of(Long.class, 5L)
+                    .command(Take.class, (take, context) -> {
+                        if (take.count() > context.state()) {
+                            throw new Refusal(new SoldOut(context.state(), "secret"));
+                        }
+                        context.update(context.state() - take.count());
+                        return context.state();
+                    })
+                    .refusal(SoldOut.class)
+                    .build();
+        }
+    }
+
+    /** As an application had to do before. */
+    static class OwnMachine {
+
+        @Bean
+        StateMachine<Command<?>, Query<?>, ServiceMessage> machine(RecordMachine stock) {
+            return stock.machine();
+        }
+    }
+
+    @RestController
+    record Routes(RecordClient stock) {
+
+        @PostMapping("/take")
+        Mono<Long> take(@RequestBody Take take) {
+            return stock.submit(take);
+        }
+
+        @PostMapping("/twice")
+        Mono<Long> twice(@RequestBody Take take) {
+            return stock.submit(take).then(stock.submit(take));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"spring.main.web-application-type=servlet", "raft.hosting.enabled=true"})
+    void beanGetsAClientAndTheErrorsOfAService(String property) {
+        var application = start(node(1, 1) + " " + property, Everything.class, Definition.class, Routes.class);
+
+        assertErrorsOfAService(application);
+        assertThat(post(application, "/take", "{\"item\":\"a\"}"))
+                .startsWith("400")
+                .contains("count");
+    }
+
+    @Test
+    void stateMachineBeanGetsThemTooAndStillTakesUnknownFields() {
+        var application = start(node(1, 1), Everything.class, Definition.class, OwnMachine.class, Routes.class);
+
+        assertErrorsOfAService(application);
+        assertThat(post(application, "/take", "{\"item\":\"a\",\"count\":1,\"more\":1}"))
+                .isEqualTo("200 0");
+    }
+
+    private static void assertErrorsOfAService(ConfigurableApplicationContext application) {
+        assertThat(post(application, "/take", "{\"item\":\"a\",\"count\":1}")).isEqualTo("200 4");
+        assertThat(post(application, "/take", "{\"item\":\"a\",\"count\":9}"))
+                .startsWith("409")
+                .contains("SoldOut", "\"left\":4")
+                .doesNotContain("secret", "mayHaveChanged");
+        assertThat(post(application, "/take", "{\"count\":1}")).startsWith("400");
+        assertThat(post(application, "/twice", "{\"item\":\"a\",\"count\":3}"))
+                .startsWith("409")
+                .contains("mayHaveChanged");
+    }
+
+    private static String post(ConfigurableApplicationContext application, String path, String body) {
+        String port = application.getEnvironment().getProperty("local.server.port");
+        HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
+                .header("Content-Type", "application/json")
+                .POST(HttpRequest.BodyPublishers.ofString(body))
+                .build();
+        HttpResponse<String> response = HttpClient.newHttpClient()
+                .sendAsync(request, HttpResponse.BodyHandlers.ofString())
+                .join();
+        return response.statusCode() + " " + response.body();
+    }
+}
