@@ -12,9 +12,11 @@ import io.github.reactiveraft.api.host.HostAdmin;
 import io.github.reactiveraft.api.host.Placement;
 import io.github.reactiveraft.api.host.internal.CatalogCodecs;
 import io.github.reactiveraft.api.session.Fields;
+import io.github.reactiveraft.core.HostServer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -32,9 +34,13 @@ class HostZonesTest {
 
     /** One letter for each host. */
     private void start(String zones, int featureLevel) {
+        start(zones, featureLevel, server -> server);
+    }
+
+    private void start(String zones, int featureLevel, UnaryOperator<HostServer> more) {
         for (int i = 0; i < zones.length(); i++) {
             String zone = zones.substring(i, i + 1);
-            hosts.restart("h" + (i + 1), server -> server.zone(zone).maxFeatureLevel(featureLevel));
+            hosts.restart("h" + (i + 1), server -> more.apply(server.zone(zone).maxFeatureLevel(featureLevel)));
         }
         hosts.advance(Duration.ofSeconds(10));
     }
@@ -135,7 +141,7 @@ class HostZonesTest {
 
     @Test
     void preferredZoneWaitsForTheProbationOfItsHost() {
-        start("abbbcc", 4);
+        start("abbbcc", 4, server -> server.probation(Duration.ofSeconds(30)));
         after(admin().createGroup(A.ledFromZone("a")));
         hosts.crash("h1");
         inSeconds(5);
