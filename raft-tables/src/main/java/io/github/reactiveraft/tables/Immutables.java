@@ -44,8 +44,8 @@ public final class Immutables {
         return sorted.orElseGet(() -> OrderedPSet.from(set).plus(element));
     }
 
-    /** Returns a copy of a sorted set that has this element. Records need not be {@link Comparable}. */
-    public static <E> SortedSet<E> with(SortedSet<E> set, E element) {
+    /** Returns a sorted copy of a sorted set that has this element. Records need not be {@link Comparable}. */
+    public static <E> SortedSet<E> withSorted(SortedSet<E> set, E element) {
         return FrozenSortedSet.plus(set, element);
     }
 
@@ -63,8 +63,8 @@ public final class Immutables {
                 : OrderedPSet.from(set).minus(element);
     }
 
-    /** Returns a copy of a sorted set that lacks this element. */
-    public static <E> SortedSet<E> without(SortedSet<E> set, E element) {
+    /** Returns a sorted copy of a sorted set that lacks this element. */
+    public static <E> SortedSet<E> withoutSorted(SortedSet<E> set, E element) {
         return FrozenSortedSet.minus(set, element);
     }
 }

@@ -23,10 +23,12 @@ import io.github.reactiveraft.test.Seeds;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
@@ -65,10 +67,10 @@ class SortedSetTest {
             .voidCommand(
                     Add.class,
                     (add, context) -> context.update(
-                            new Jobs(Immutables.with(context.state().waiting(), add.turn()))))
+                            new Jobs(Immutables.withSorted(context.state().waiting(), add.turn()))))
             .command(Take.class, (take, context) -> {
                 Turn first = context.state().waiting().first();
-                context.update(new Jobs(Immutables.without(context.state().waiting(), first)));
+                context.update(new Jobs(Immutables.withoutSorted(context.state().waiting(), first)));
                 return first;
             })
             .query(All.class, (all, jobs) -> jobs.waiting())
@@ -97,13 +99,23 @@ class SortedSetTest {
         SortedSet<Turn> turns = Collections.emptySortedSet();
 
         for (int i : List.of(3, 5, 1, 0, 4, 2)) {
-            turns = Immutables.with(turns, IN_ORDER.get(i));
+            turns = Immutables.withSorted(turns, IN_ORDER.get(i));
         }
 
         assertThat(turns).containsExactlyElementsOf(IN_ORDER);
         Codec<Jobs> codec = JsonCodec.of(Jobs.class);
         assertThat(codec.decode(ByteBuffer.wrap(codec.encode(new Jobs(turns)))).waiting())
                 .containsExactlyElementsOf(IN_ORDER);
+    }
+
+    @Test
+    void plainCopyOfASortedSetIgnoresItsComparator() {
+        SortedSet<String> names = new TreeSet<>(Comparator.comparing(String::length));
+        names.add("bb");
+
+        assertThat(List.copyOf(Immutables.with(names, "cc"))).containsExactly("bb", "cc");
+        assertThat(List.copyOf(Immutables.with(names, "a"))).containsExactly("bb", "a");
+        assertThat(List.copyOf(Immutables.without(names, "zz"))).containsExactly("bb");
     }
 
     @Test
