@@ -58,7 +58,7 @@ final class ClientRegistrar implements ImportBeanDefinitionRegistrar {
         if (machine.runsRecords() && beans.getBeanNamesForType(RecordClient.class, true, false).length == 0) {
             String raft = machine.isHosting() ? MACHINE_CLIENT : RaftAutoConfiguration.CLIENT;
             registry.registerBeanDefinition(
-                    "raftRecordClient", definition(RecordClient.class, Clients.class, "records", raft));
+                    RecordClientNeed.BEAN, definition(RecordClient.class, Clients.class, "records", raft));
         }
         if (!machine.runsService()) {
             return;

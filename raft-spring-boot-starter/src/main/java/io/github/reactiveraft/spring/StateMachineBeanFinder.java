@@ -29,8 +29,8 @@ import org.springframework.core.env.Environment;
 
 /**
  * Finds what the cluster runs: the application's {@link Service} or {@link StateMachine} bean, or else its
- * {@link Codecs} bean, or else the service that {@code raft.service} names, or else its only {@link RecordMachine}
- * bean, or else the recipes. Hosts run all services, the state machine and the recipes.
+ * {@link Codecs} bean, or else the service that {@code raft.service} names, or else its only {@link RecordMachine} bean
+ * if it needs a client for that, or else the recipes. Hosts run all services, the state machine and the recipes.
  */
 final class StateMachineBeanFinder {
 
@@ -55,12 +55,13 @@ final class StateMachineBeanFinder {
                 && !RecipesCondition.areElsewhere(environment);
         this.namedService = environment.getProperty("raft.service", "").strip();
         String other = isHosting ? beanBesideServices(beans) : onlyBean(beans);
-        // Beside those, it is only the definition from which the application makes its own state machine.
+        // Otherwise it is only a definition, from which the application makes a state machine or a client itself.
         List<String> records = namesOf(beans, RecordMachine.class);
         this.isRecordBean = other == null
                 && records.size() == 1
                 && namesOf(beans, Codecs.class).isEmpty()
-                && (isHosting || namedService.isEmpty());
+                && (isHosting || namedService.isEmpty())
+                && RecordClientNeed.isLeftToStarter(beans);
         this.name = isRecordBean ? records.get(0) : other;
         this.isServiceBean = name != null && serviceBeans().contains(name);
         require(

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.github.reactiveraft.api.StateMachine;
+import io.github.reactiveraft.recipes.Recipes;
 import io.github.reactiveraft.tables.Command;
 import io.github.reactiveraft.tables.Query;
 import io.github.reactiveraft.tables.RecordClient;
@@ -14,14 +15,18 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.server.WebFilter;
 import reactor.core.publisher.Mono;
 
 /** A record machine as a bean, behind a real web server. */
@@ -57,6 +62,40 @@ class RecordMachineWebTest extends ApplicationFixture {
         }
     }
 
+    /** Runs the machine elsewhere, and only injects a client if there is one. */
+    static class OptionalClient {
+
+        @Autowired(required = false)
+        @Nullable
+        RecordClient stock;
+    }
+
+    static class InField {
+
+        @Autowired
+        @SuppressWarnings("NullAway.Init") // Spring sets it.
+        RecordClient stock;
+    }
+
+    static class InFactoryMethod {
+
+        @Bean
+        Routes routes(RecordClient stock) {
+            return new Routes(stock);
+        }
+    }
+
+    static class OwnErrors {
+
+        @Bean
+        WebFilter errors() {
+            return (exchange, chain) -> chain.filter(exchange).onErrorResume(Refusal.class, refusal -> {
+                exchange.getResponse().setRawStatusCode(402);
+                return exchange.getResponse().setComplete();
+            });
+        }
+    }
+
     @RestController
     record Routes(RecordClient stock) {
 
@@ -89,6 +128,41 @@ class RecordMachineWebTest extends ApplicationFixture {
         assertErrorsOfAService(application);
         assertThat(post(application, "/take", "{\"item\":\"a\",\"count\":1,\"more\":1}"))
                 .isEqualTo("200 0");
+    }
+
+    @Test
+    void beanWhoseClientNobodyNeedsLeavesTheNodeToTheRecipes() {
+        var application = start(node(1, 1), Definition.class, OptionalClient.class);
+
+        assertThat(application.getBean(Recipes.class).counter("all").add(1).block(LIMIT))
+                .isEqualTo(1);
+        assertThat(application.getBean(OptionalClient.class).stock).isNull();
+    }
+
+    @ParameterizedTest
+    @ValueSource(classes = {InField.class, InFactoryMethod.class})
+    void beanRunsWhereverItsClientIsInjected(Class<?> user) {
+        var application = start(node(1, 1), Definition.class, user);
+
+        assertThat(application
+                        .getBean(RecordClient.class)
+                        .submit(new Take("a", 1))
+                        .block(LIMIT))
+                .isEqualTo(4);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', 402", "true, 409"})
+    void applicationKeepsItsOwnAnswersUnlessItAsksForThoseOfAService(String asks, String status) {
+        var application = start(
+                node(1, 1) + " raft.web.problem-details=" + asks,
+                Everything.class,
+                Definition.class,
+                OwnMachine.class,
+                OwnErrors.class,
+                Routes.class);
+
+        assertThat(post(application, "/take", "{\"item\":\"a\",\"count\":9}")).startsWith(status);
     }
 
     private static void assertErrorsOfAService(ConfigurableApplicationContext application) {
