@@ -302,9 +302,13 @@ public final class NodeRuntime<C, Q, R> {
     /** Hands over first if this node leads; completes when it has ended. */
     public Mono<Void> close() {
         return Mono.defer(() -> {
-            loop.execute(() -> shutdown.begin(
-                    replication.roles.followers().successorAtOnce(),
-                    replication.roles.handovers().announcement()));
+            loop.execute(() -> {
+                if (!isStopping) {
+                    shutdown.begin(
+                            replication.roles.followers().successorAtOnce(),
+                            replication.roles.handovers().announcement());
+                }
+            });
             return terminated().onErrorComplete(RaftException.Fatal.class);
         });
     }
