@@ -8,12 +8,17 @@ import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.Codecs;
 import io.github.reactiveraft.api.ForwardingStateMachine;
 import io.github.reactiveraft.api.LeaderExecution;
+import io.github.reactiveraft.api.Members;
+import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.api.RaftSettings;
 import io.github.reactiveraft.api.SimpleStateMachine;
 import io.github.reactiveraft.api.StateMachine;
+import io.github.reactiveraft.core.Backups;
 import io.github.reactiveraft.core.RaftServer;
+import io.github.reactiveraft.core.backup.Backup;
+import io.github.reactiveraft.core.backup.BackupProgress;
 import io.github.reactiveraft.core.storage.RaftStorage;
 import io.github.reactiveraft.core.storage.StorageSettings;
 import io.github.reactiveraft.tables.Command;
@@ -87,7 +92,7 @@ class WrongKindTest {
         }
     }
 
-    private final Path directory;
+    private Path directory;
     private @Nullable RaftNode<?, ?, ?> running;
 
     WrongKindTest(@TempDir Path directory) {
@@ -115,6 +120,32 @@ class WrongKindTest {
         assertThatThrownBy(() -> add(wrong)).isInstanceOf(RaftException.class);
         assertHasFailed();
         assertThat(add(right)).isEqualTo(3);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "RECORDS, SERVICE",
+        "RECORDS, RECIPES",
+        "SERVICE, RECORDS",
+        "SERVICE, RECIPES",
+        "RECIPES, RECORDS",
+        "RECIPES, SERVICE"
+    })
+    void restoredBackupIsRefused(Kind right, Kind wrong, @TempDir Path saved) {
+        add(right);
+        Backup backup = Objects.requireNonNull(Backups.save(
+                        Objects.requireNonNull(running).admin().takeBackup(),
+                        saved.resolve("backup"),
+                        BackupProgress.NONE)
+                .block(LIMIT));
+        directory = saved.resolve("restored");
+        Backups.restore(backup, NodeId.of("n1"), Members.of("n1"), directory, BackupProgress.NONE);
+
+        assertThatThrownBy(() -> add(wrong)).isInstanceOf(RaftException.class);
+        assertHasFailed();
+
+        assertThat(add(right)).isEqualTo(2);
+        stop();
     }
 
     @Test

@@ -11,9 +11,13 @@ import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.api.RaftSettings;
 import io.github.reactiveraft.api.SnapshotPolicy;
+import io.github.reactiveraft.api.host.GroupSpec;
+import io.github.reactiveraft.api.host.RaftHost;
+import io.github.reactiveraft.core.HostServer;
 import io.github.reactiveraft.core.RaftServer;
 import io.github.reactiveraft.core.storage.RaftStorage;
 import io.github.reactiveraft.core.storage.StorageSettings;
+import io.github.reactiveraft.processes.FreePorts;
 import io.github.reactiveraft.test.Sum;
 import io.github.reactiveraft.test.disk.Quiet;
 import io.github.reactiveraft.transport.rsocket.RSocketRaftTransport;
@@ -27,6 +31,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -48,6 +53,7 @@ class ReplayCheckTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final int ON = 10_000;
 
+    private final int hostPort = FreePorts.find(1).get(0);
     private final Path directory;
     private @Nullable RaftNode<Long, String, Long> running;
     private SnapshotPolicy policy = SnapshotPolicy.never();
@@ -227,6 +233,41 @@ class ReplayCheckTest {
                 .hasMessageContaining("is not the one that was captured");
 
         assertThat(start(new Sum(), ON).read("").block(LIMIT)).isEqualTo(56);
+    }
+
+    @Test
+    void hostChecksTheReplayOfItsGroups() {
+        onHost(
+                Sum::new,
+                ON,
+                host -> host.admin()
+                        .createGroup(GroupSpec.of("g", "sum").withReplicas(1))
+                        .then(host.group("g", new Sum()).submit(50L)));
+        Function<RaftHost, Mono<Long>> read = host -> host.group("g", new Sum()).read("");
+
+        assertThatThrownBy(() -> onHost(
+                        () -> new Strict(1),
+                        ON,
+                        host -> host.replicas()
+                                .filter(replica -> replica.kind().equals("sum"))
+                                .next()
+                                .flatMap(replica -> replica.node().terminated())))
+                .hasMessageContaining("the replay of its log");
+
+        assertThat(onHost(Sum::new, ON, read)).isEqualTo(50);
+        assertThat(onHost(() -> new Strict(1), 0, read)).isZero();
+        assertThat(onHost(() -> new Strict(1), ON, read)).isZero();
+    }
+
+    private <T> @Nullable T onHost(Supplier<Sum> release, int digestEntryCount, Function<RaftHost, Mono<T>> use) {
+        Mono<RaftHost> host = HostServer.of(RaftSettings.of(
+                        spec -> spec.cluster("c").node("h1").members("h1").digests(digestEntryCount)))
+                .kind("sum", group -> release.get())
+                .transport(RSocketRaftTransport.listening("127.0.0.1:" + hostPort))
+                .directory(directory)
+                .warmUp(false)
+                .start();
+        return Mono.usingWhen(host, use, RaftHost::close).block(LIMIT);
     }
 
     private static void assertStops(RaftNode<?, ?, ?> node) {

@@ -7,12 +7,16 @@ import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.tables.Command;
 import io.github.reactiveraft.tables.RecordClient;
 import io.github.reactiveraft.tables.RecordMachine;
+import io.github.reactiveraft.tables.Service;
+import io.github.reactiveraft.tables.ServiceClient;
 import io.github.reactiveraft.test.RaftCluster;
 import io.github.reactiveraft.test.RaftClusters;
 import io.github.reactiveraft.test.Seeds;
 import io.github.reactiveraft.test.records.Ledger.First;
 import io.github.reactiveraft.test.records.Ledger.Second;
 import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import reactor.test.StepVerifier;
@@ -74,6 +78,33 @@ class RedeployTest {
         release = First.RELEASE;
         cluster.restart(cluster.node(1));
         assertThat(ledger.read(new First.Total()).block()).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void onlyMemberSwitchesToTheSchemaOfItsServiceUnlessItIsHeld(boolean isHeld) {
+        AtomicReference<Service> service =
+                new AtomicReference<>(Service.named("shop").build());
+        try (var cluster = RaftCluster.simulated(
+                () -> Objects.requireNonNull(service.get()).machine(), spec -> spec.nodes(1))) {
+            cluster.advance(Duration.ofSeconds(5));
+            service.set(Service.named("shop")
+                    .command(Order.class, (order, tx) -> order.pieces())
+                    .holdUpgrade(isHeld)
+                    .build());
+            cluster.restart(cluster.node(1));
+            cluster.awaitLeader().block();
+
+            var first =
+                    StepVerifier.create(ServiceClient.of(cluster.node(1).raft().orElseThrow(), cluster.scheduler())
+                            .submit(new Order(3)));
+
+            if (isHeld) {
+                first.verifyError(RaftException.NewerVersion.class);
+            } else {
+                first.expectNext(3L).verifyComplete();
+            }
+        }
     }
 
     @ParameterizedTest

@@ -7,6 +7,7 @@ import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.SnapshotPolicy;
 import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.core.storage.StorageSettings;
+import io.github.reactiveraft.rocksdb.RocksDbStore;
 import io.github.reactiveraft.tables.Command;
 import io.github.reactiveraft.tables.Query;
 import io.github.reactiveraft.tables.RecordMachine;
@@ -107,6 +108,32 @@ class ReplayFaultsTest {
         cluster.install(node, records::machine);
         cluster.start(node);
         cluster.connect(node);
+        cluster.advance(SILENCE);
+        assertThat(stopped).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    @SuppressWarnings("unchecked") // Members exchange only bytes.
+    void serviceOnRocksDbRefusesTheLogOfARecordMachine(int size) {
+        RecordMachine records = RecordMachine.of(Long.class, 0L).build();
+        var cluster = SimCluster.of(records::machine, spec -> spec.nodes(size).replicasMayDiffer());
+        cluster.onNodeFailure((failed, isStart, cause) -> stopped.put(failed, cause));
+        cluster.startAll();
+        cluster.advance(SOON);
+        StateMachine<?, ?, ?> service =
+                RocksDbStore.defaults().onDisk(Service.named("shop").build().machine());
+
+        cluster.install(0, () -> (StateMachine<Command<?>, Query<?>, ServiceMessage>) service);
+        cluster.start(0);
+        cluster.connect(0);
+        cluster.advance(SOON);
+
+        assertThat(stopped.values()).singleElement().asString().contains("written by a RecordMachine");
+        stopped.clear();
+        cluster.install(0, records::machine);
+        cluster.start(0);
+        cluster.connect(0);
         cluster.advance(SILENCE);
         assertThat(stopped).isEmpty();
     }
