@@ -31,7 +31,12 @@ public final class LinkEstimate {
     private final long mostBytes;
     private final long electionNanos;
     private long bytes;
+
+    /** The delay without any queue. It rises only if not even the least window brings it back. */
     private long fastest = Long.MAX_VALUE;
+
+    /** The shortest delay since the least window was last found to be of no help. */
+    private long fastestLately = Long.MAX_VALUE;
 
     /** The longest delay that is known to be no queue of this window. */
     private long usual;
@@ -82,7 +87,8 @@ public final class LinkEstimate {
         long delay = Math.max(1, now - sentAt);
         long allowed = electionNanos / QUEUE_PART;
         fastest = Math.min(fastest, delay);
-        usual = Math.max(usual, fastest);
+        fastestLately = Math.min(fastestLately, delay);
+        usual = Math.max(fastest, Math.min(usual, fastest + electionNanos));
         isHeldUp = delay > fastest + allowed;
         if (delay > fastest + electionNanos) {
             // No usual delay is that long, so the link is full. That counts like a long overload.
@@ -91,6 +97,9 @@ public final class LinkEstimate {
             overloadUpTo = now;
         }
         if (isOnTrial(sentAt) && sentAt - cutAt >= 0 && delay > usual + allowed) {
+            if (delay > fastest + electionNanos + allowed) {
+                doubtTheWay(delay);
+            }
             // Groups that share a link each find that the queue is not theirs, and would add to it without a bound.
             usual = Math.min(delay, fastest + electionNanos);
             isCut = false;
@@ -125,6 +134,18 @@ public final class LinkEstimate {
         isCut = true;
         cutAt = overloadUpTo;
         resize(bytes / 2.0);
+    }
+
+    /**
+     * A cut has left a delay that is too long to become usual. The window is halved, because a cut alone leaves a part
+     * of the smallest request. If no less is left to try, the way has become as long as the shortest delay of late.
+     */
+    private void doubtTheWay(long delay) {
+        if (bytes == leastBytes) {
+            fastest = fastestLately;
+            fastestLately = delay;
+        }
+        resize((double) bytes / 2);
     }
 
     /** What was sent before the cut belongs to the trial too, but does not judge it. */

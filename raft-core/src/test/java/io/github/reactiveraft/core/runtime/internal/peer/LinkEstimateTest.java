@@ -61,6 +61,79 @@ class LinkEstimateTest {
         assertThat(link.bytes()).as(rule).isCloseTo(window, within(1L));
     }
 
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+            one delay proves nothing          | 1000:10 2000:900 2000:900                            | 2000
+            a lasting one is the new way      | 1000:10 2000:900 2000:900 2000:900                   | 4000
+            the shortest of them counts       | 1000:10 2000:900 2000:700 2000:1400                  | 2000
+            not if one between them was short | 1000:10 2000:900 2000:900 500:10 2000:900            | 2000
+            the old way returns at once       | 1000:10 2000:900 2000:900 2000:900 500:10 4000:900   | 2000
+            """)
+    void delayThatTheLeastWindowDoesNotShortenBecomesTheFastest(String rule, String answers, long window) {
+        windowFollowsTheAnswers(rule, answers, window);
+    }
+
+    @ParameterizedTest(name = "to {0} ms, with up to {1} ms more")
+    @CsvSource({"300, 0", "680, 0", "950, 0", "3000, 0", "680, 200", "680, 400", "500, 300", "400, 300"})
+    void wideLinkServesAsWellAsWithAFixedWindowAfterItsDelayHasRisenForGood(long millis, long moreMillis) {
+        LongUnaryOperator delay =
+                now -> now < 3_000 ? 2 : millis + Math.round((double) moreMillis * Shape.RANDOM.at(now / 50, 1));
+        long from = 20 + millis / 50;
+
+        Figures with = run(link, now -> WIDE, delay, 200_000, from);
+        Figures fixed = run(new LinkEstimate(0, MOST, MOST, 500 * MILLI), now -> WIDE, delay, 200_000, from);
+
+        assertThat(with.ninetieth()).isLessThanOrEqualTo(fixed.ninetieth() * 6 / 5);
+    }
+
+    /**
+     * Each group takes the queue of the others for a longer way. They begin 2 s apart, and always have more to send.
+     */
+    @ParameterizedTest(name = "{0} groups on {1} bytes a second")
+    @CsvSource({"3, 50000", "3, 1000000", "8, 250000", "30, 250000", "30, 1000000"})
+    void queueOfGroupsThatShareALinkDoesNotCreepUpwards(int groupCount, long perSecond) {
+        List<LinkEstimate> groups = new ArrayList<>();
+        long[] bytesUnderWay = new long[groupCount];
+        Deque<Request> underWay = new ArrayDeque<>();
+        long freeAt = 0;
+        long longestQueue = 0;
+        for (long now = 0; now < 600_000; now += 2) {
+            if (now % 2_000 == 0 && groups.size() < groupCount) {
+                groups.add(new LinkEstimate(0, LEAST, MOST, 500 * MILLI));
+            }
+            while (!underWay.isEmpty() && underWay.element().answeredAt() <= now) {
+                Request answered = underWay.remove();
+                int group = (int) answered.number();
+                bytesUnderWay[group] -= LEAST;
+                groups.get(group).onAnswer(answered.bytesUnderWay(), answered.sentAt() * MILLI, now * MILLI);
+            }
+            for (int group = 0; group < groups.size(); group++) {
+                while (bytesUnderWay[group] < groups.get(group).bytes()) {
+                    bytesUnderWay[group] += LEAST;
+                    freeAt = Math.max(freeAt, now) + LEAST * 1_000 / perSecond;
+                    underWay.add(new Request(group, now, freeAt + 20, bytesUnderWay[group]));
+                }
+            }
+            longestQueue = Math.max(longestQueue, freeAt - now);
+        }
+
+        assertThat(longestQueue).isLessThan(3_000);
+    }
+
+    /** One command, one batch or two chunks are always sent, however small the window is. */
+    @ParameterizedTest(name = "{0} bytes")
+    @CsvSource({"8000", "64000", "512000"})
+    void longerWayIsLearnedAlsoFromRequestsThatExceedTheWindow(long requestBytes) {
+        link.onAnswer(requestBytes, -10 * MILLI, 0);
+
+        for (long trip = 0; trip < 12; trip++) {
+            link.onAnswer(requestBytes, trip * 700 * MILLI, (trip + 1) * 700 * MILLI);
+        }
+
+        assertThat(link.bytes()).isEqualTo(2 * requestBytes);
+        assertThat(link.isHeldUp()).isFalse();
+    }
+
     @Test
     void answerToWhatWasSentBeforeACutDoesNotJudgeIt() {
         link.onAnswer(40_000, 0, 10 * MILLI);
@@ -218,7 +291,7 @@ class LinkEstimateTest {
                 }
             }
             while (sentCount * LEAST * 1_000 / offered <= now && underWay.size() * LEAST < link.bytes()) {
-                freeAt = Math.max(freeAt, now) + LEAST * 1_000.0 / perSecond.applyAsLong(now);
+                freeAt = Math.max(freeAt, (double) now) + LEAST * 1_000.0 / (double) perSecond.applyAsLong(now);
                 long answeredAt = (long) freeAt + delay.applyAsLong(now);
                 underWay.add(new Request(sentCount++, now, answeredAt, (underWay.size() + 1) * LEAST));
             }
