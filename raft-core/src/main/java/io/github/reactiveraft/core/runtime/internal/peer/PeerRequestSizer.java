@@ -22,6 +22,9 @@ public final class PeerRequestSizer {
     /** What the slowest usable connection carries in an election timeout. */
     private static final int MIN_CARRIED_BYTES = 16 * 1024;
 
+    /** A rate that the connection has shown counts for so many times the allowed delay, four seconds by default. */
+    private static final int PROOF_DELAYS = 16;
+
     private final NodeTime time;
     /** How long earlier requests may delay one. */
     private final long maxDelay;
@@ -50,6 +53,13 @@ public final class PeerRequestSizer {
     private long fastestWithData = Long.MAX_VALUE;
     /** When the latest request without data was sent that was not delayed: all data before it had arrived. */
     private long clearedAt;
+
+    /** How many bytes the connection has lately carried within the allowed delay, at best. */
+    private long provenBytes;
+
+    private long provenAt;
+    /** The bytes that were in flight with the latest data that arrived. */
+    private long latestInFlight;
 
     /** How many requests of the present size were answered in time: a whole window must be. */
     private int inTimeCount;
@@ -103,6 +113,7 @@ public final class PeerRequestSizer {
     /** The same, if it is known how many bytes were in flight with these data. */
     public void answered(int byteCount, long sentAt, long bytesInFlight) {
         fastestWithData = Math.min(fastestWithData, time.nanos() - sentAt);
+        noteRate(bytesInFlight, sentAt);
         if (isDelayed(sentAt) && !wasOvertaken(sentAt)) {
             needsProbe = true;
             inTimeCount = 0;
@@ -117,6 +128,20 @@ public final class PeerRequestSizer {
                 change(Math.min(maxBytes, grown(bytesInFlight, sentAt)));
             }
         }
+    }
+
+    private void noteRate(long bytesInFlight, long sentAt) {
+        latestInFlight = bytesInFlight;
+        long carried =
+                (long) ((double) bytesInFlight * (double) maxDelay / (double) Math.max(1, time.nanos() - sentAt));
+        if (carried >= provenLately()) {
+            provenBytes = carried;
+            provenAt = time.nanos();
+        }
+    }
+
+    private long provenLately() {
+        return time.nanos() - provenAt <= PROOF_DELAYS * maxDelay ? provenBytes : 0;
     }
 
     /** A single request must not take so long that the peer hears nothing. A late answer here is the disk's fault. */
@@ -254,8 +279,13 @@ public final class PeerRequestSizer {
         return clearedAt - sentAt > 0;
     }
 
+    /**
+     * If the connection has lately carried much more in time than is in flight, its delay varies, and smaller requests
+     * would not shorten it. That explains at most an election timeout, because it may also have become narrow since.
+     */
     private boolean isDelayed(long sentAt) {
-        return time.nanos() - sentAt > unloadedNanos() + maxDelay;
+        boolean isWide = 2 * latestInFlight < provenLately();
+        return time.nanos() - sentAt > unloadedNanos() + (isWide ? 2 * maxDelay : maxDelay);
     }
 
     private long unloadedNanos() {

@@ -140,6 +140,25 @@ class PeerRequestSizerTest {
         assertThat(size.bytes()).isEqualTo(4 * KIB);
     }
 
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+            the delay of a wide link varies       |  20 |    0 | 450 | false
+            but not by more than a timeout        |  20 |    0 | 600 | true
+            the link may be full with these bytes | 200 |    0 | 450 | true
+            it was wide too long ago              |  20 | 4000 | 450 | true
+            """)
+    void delayHalvesItOnlyIfTheBytesInFlightMayBeItsCause(
+            String rule, int dataMillis, int pauseMillis, int probeMillis, boolean isHalved) {
+        beat(10, true);
+        answer(4 * KIB, dataMillis);
+        int before = size.bytes();
+        bench.passMillis(pauseMillis);
+
+        beat(probeMillis, false);
+
+        assertThat(size.bytes()).as(rule).isEqualTo(isHalved ? before / 2 : before);
+    }
+
     /** A disk is no slower for large requests than for small ones, so they must not become small. */
     @Test
     void slowDiskBehindAFastLineIsSentAsMuchAsEver() {
