@@ -121,11 +121,15 @@ final class Bench {
 
     /** For each group, a caller on this member only. */
     Load loadOn(int member) {
+        return loadOn(member, plan.payloadBytes());
+    }
+
+    Load loadOn(int member, int payloadBytes) {
         return new Load(
                 simulation(),
                 groups().mapToObj(group -> new Load.Caller(false, group, deployment.local(member, group)))
                         .toList(),
-                plan.payloadBytes());
+                payloadBytes);
     }
 
     /** The entries that all groups have committed. */

@@ -1,9 +1,12 @@
 package io.github.reactiveraft.test.load;
 
+import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.test.sim.SimLink;
+import io.github.reactiveraft.test.sim.SimNetwork;
 import io.github.reactiveraft.test.sim.Simulation;
 import java.time.Duration;
 import java.util.List;
+import java.util.random.RandomGenerator;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
@@ -14,6 +17,10 @@ public enum Hardship {
     VARYING_LINKS,
     /** The same delay varies on all links, and there are callers on all members. */
     ALL_LINKS_VARY,
+    /** The delay of the leader's outgoing links jumps about by nearly an election timeout, but they are wide. */
+    ERRATIC_LINKS,
+    /** A follower has all callers. Its round trip rises for good, to more than the shortest election timeout. */
+    LONGER_WAY,
     /** At half the capacity, a burst of 3 s meets callers that give up after 2 s and try again. */
     IMPATIENT_CALLERS,
     /** A job that begins a few seconds after each election slows the leader's disk, process or links. */
@@ -36,6 +43,19 @@ public enum Hardship {
             case ALL_LINKS_VARY -> {
                 vary(bench, allLinks(bench));
                 yield measure(bench.load(), 3 * PER_SECOND, 8, 10);
+            }
+            case ERRATIC_LINKS -> {
+                jumpAbout(bench);
+                // Long enough that the moment of a handover, after which a window begins small, is less than a tenth.
+                yield measure(bench.loadOn(bench.leader(), 8 * 1024), 2 * PER_SECOND, 10, 40);
+            }
+            case LONGER_WAY -> {
+                int far = (bench.leader() + 1) % bench.plan.memberCount();
+                Load load = bench.loadOn(far);
+                load.offer(PER_SECOND, 3);
+                Duration oneWay = Duration.ofMillis(bench.plan.between(330, 370));
+                bench.links(far).forEach(link -> link.slow(oneWay, Duration.ZERO));
+                yield measure(load, PER_SECOND, 20, 10);
             }
             case IMPATIENT_CALLERS -> {
                 bench.giveCapacity(2 * PER_SECOND, 8 * PER_SECOND);
@@ -77,6 +97,22 @@ public enum Hardship {
         Flux.interval(Duration.ofMillis(STEP_MILLIS), simulation.scheduler())
                 .map(step -> Duration.ofMillis(35 + swellMillis * (step % STEPS_PER_SWELL) / STEPS_PER_SWELL))
                 .subscribe(delay -> links.forEach(link -> link.slow(delay, Duration.ZERO)), simulation::fail);
+    }
+
+    private static void jumpAbout(Bench bench) {
+        SimNetwork network = bench.deployment.cluster().network();
+        NodeId leader = bench.machine(bench.leader()).id();
+        List<SimLink> links = bench.members()
+                .mapToObj(member -> bench.machine(member).id())
+                .filter(other -> !other.equals(leader))
+                .map(other -> network.link(leader, other))
+                .toList();
+        RandomGenerator random = bench.simulation().random("erratic links");
+        Flux.interval(Duration.ofMillis(50), bench.simulation().scheduler())
+                .concatMapIterable(tick -> links)
+                .subscribe(
+                        link -> link.slow(Duration.ofMillis(20 + random.nextInt(450)), Duration.ZERO),
+                        bench.simulation()::fail);
     }
 
     private static void followLeader(Bench bench) {

@@ -10,6 +10,7 @@ import io.github.reactiveraft.api.model.RaftRequest;
 import io.github.reactiveraft.api.model.RaftResponse;
 import io.github.reactiveraft.core.storage.MemoryStorage;
 import io.github.reactiveraft.test.sim.ClusterSpec;
+import io.github.reactiveraft.test.sim.NetworkModel;
 import io.github.reactiveraft.test.sim.NetworkObserver;
 import io.github.reactiveraft.test.sim.SimCluster;
 import io.github.reactiveraft.test.sim.SimNetwork;
@@ -39,6 +40,30 @@ class WindowHarmTest {
             "windows",
             spec -> spec.handOverWhenSlow(false),
             spec -> spec.handOverWhenSlow(false).fixedWindows());
+
+    /** Small requests cost most if they can overtake each other, because a follower then rejects some. */
+    private static final Consumer<ClusterSpec> REORDERING = spec -> spec.network(NetworkModel.reliable());
+
+    /**
+     * The size of a leader's requests adapts too. It never shrinks if the timeouts are so long that nothing is late.
+     */
+    private static final HarmCheck REQUEST_SIZES = new HarmCheck(
+            "windows and request sizes",
+            WINDOWS.on().andThen(REORDERING),
+            WINDOWS.off()
+                    .andThen(REORDERING)
+                    .andThen(spec -> spec.settings(settings ->
+                            settings.timing(Duration.ofMillis(100), Duration.ofSeconds(2), Duration.ofSeconds(3)))));
+
+    @Test
+    void forFollowerWhoseWayBecomesLonger() {
+        require(WINDOWS.run(Application.nodes(), Hardship.LONGER_WAY, 3));
+    }
+
+    @Test
+    void forServiceWhoseLeaderHasErraticLinks() {
+        require(REQUEST_SIZES.run(Application.service(), Hardship.ERRATIC_LINKS, 3));
+    }
 
     @Test
     void forFarFollowerOfNodes() {
