@@ -180,7 +180,7 @@ class MaxQueueTimeTest {
     }
 
     @Test
-    void onlyTheRenewalsOfWorkersAreUrgent() {
+    void onlyTheCommandsThatKeepAWorkersLeaseAreUrgent() {
         start(LIMIT, Bottleneck.HANDLER);
         Stream<Object> commands = Stream.of(
                 new BuiltIn.Acknowledge("mailer", 1, 0, false),
@@ -189,7 +189,7 @@ class MaxQueueTimeTest {
                 new Store(TEXT));
 
         assertThat(commands.map(Signature::message).map(SERVICE.machine()::bypassesCommandQueues))
-                .containsExactly(true, true, false, false);
+                .containsExactly(true, true, true, false);
     }
 
     private void start(Duration limit, Bottleneck bottleneck) {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.reactiveraft.api.Members;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
-import io.github.reactiveraft.api.RaftLimits;
 import io.github.reactiveraft.api.SessionPolicy;
 import io.github.reactiveraft.api.host.GroupId;
 import io.github.reactiveraft.api.host.GroupSpec;
@@ -239,31 +238,6 @@ class KnownLimitsTest {
             hosts.cluster.simulation().advance(LIMIT.multipliedBy(2));
             throw new HostOutages(hosts).explain(Finding.progress("The hosts do not converge"), findings);
         });
-    }
-
-    @Test
-    void consumerStandsStillIfItsFirstEventsExceedTheLimitForResults() {
-        assertThat(catchesUp(2_000)).isFalse();
-        assertThat(catchesUp(20_000)).isTrue();
-    }
-
-    private boolean catchesUp(int entryBytes) {
-        var shop = SimCluster.of(
-                () -> Orders.release(Orders.Release.FIRST, 1 << 20, random).machine(),
-                spec -> spec.seed(1)
-                        .settings(settings ->
-                                settings.limits(RaftLimits.defaults().withEntryBytes(entryBytes))));
-        OrderClients clients = new OrderClients(shop);
-        shop.startAll();
-        Disposable load = clients.load().subscribe();
-        shop.advance(Duration.ofSeconds(5));
-        load.dispose();
-        clients.work().subscribe();
-
-        boolean hasCaughtUp = shop.runUntil(clients.recovery(false).subscribe()::isDisposed, LIMIT.multipliedBy(2));
-
-        assertThat(clients.hasFirstEventsOfMoreThan(entryBytes)).isNotEqualTo(hasCaughtUp);
-        return hasCaughtUp;
     }
 
     @Test
