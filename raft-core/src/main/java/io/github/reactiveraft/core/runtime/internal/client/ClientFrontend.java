@@ -29,7 +29,6 @@ import io.github.reactiveraft.core.runtime.internal.forwarding.LeaderForwarding;
 import io.github.reactiveraft.core.runtime.internal.group.BatchRoom;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.group.HeapAccount;
-import io.github.reactiveraft.core.runtime.internal.group.QueueTime;
 import io.github.reactiveraft.core.runtime.internal.loop.RaftLoop;
 import io.github.reactiveraft.core.runtime.internal.loop.StatusPublisher;
 import io.github.reactiveraft.core.runtime.internal.proposal.CommandAdmission;
@@ -69,7 +68,6 @@ public final class ClientFrontend<C, Q, R> {
     private final UnaryOperator<R> unshared;
     private final PayloadCodec payloads;
     private final CommandAdmission admission;
-    private final QueueTime queueTime;
     private final CommandValidator<C> validator;
     private final LeaderLookup leaders;
     private final ProposalQueue<R> proposals;
@@ -105,7 +103,6 @@ public final class ClientFrontend<C, Q, R> {
         this.unshared = result -> PayloadCodec.unshared(resultCodec, result);
         this.payloads = new PayloadCodec(settings.limits().entryBytes());
         this.validator = new CommandValidator<>(settings.node(), machine, payloads, loop);
-        this.queueTime = group.queueTime();
         this.admission = new CommandAdmission(group, this::refusal, validator::bypassesCommandQueues);
         if (machine.leaderExecution().isEmpty()) {
             group.heap().countWaiting(admission.withoutReserve());
@@ -217,10 +214,13 @@ public final class ClientFrontend<C, Q, R> {
         NodeId leader = leaders.leaderToAsk();
         if (leader == null) {
             validator.requireValid(payload);
-            return observer.proposal(proposals.submit(proposal(ticket, payload), claim, queueTime.enter()))
+            return observer.proposal(proposals.submit(proposal(ticket, payload), claim, admission.beginWait(payload)))
                     .map(unshared);
         }
-        return Mono.using(queueTime::enter, endWait -> forward(leader, ticket, payload, claim), Runnable::run)
+        return Mono.using(
+                        () -> admission.beginWait(payload),
+                        endWait -> forward(leader, ticket, payload, claim),
+                        Runnable::run)
                 .map(this::ownResult);
     }
 

@@ -8,6 +8,7 @@ import io.github.reactiveraft.api.model.Ticket;
 import io.github.reactiveraft.api.session.Admission;
 import io.github.reactiveraft.api.spi.BatchItem;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
+import io.github.reactiveraft.core.runtime.internal.group.QueueTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -92,11 +93,25 @@ public final class CommandAdmission {
     /** Like {@link #admit(int)} for a command of another process, whose wait begins now. */
     public Runnable admit(@Nullable Ticket ticket, Bytes payload) {
         Runnable release = count(ticket, payload);
-        Runnable endWait = group.queueTime().enter();
+        Runnable endWait = beginWait(payload);
         return () -> {
             endWait.run();
             release.run();
         };
+    }
+
+    /** A command begins to wait. The result must be run once, when it waits no more. */
+    public Runnable beginWait(Bytes payload) {
+        return isTimed(payload) ? group.queueTime().enter() : () -> {};
+    }
+
+    /**
+     * Exempt commands keep coming, so with their waits a slow cluster would never get below the limit. Asking decodes a
+     * command, so a large one is asked only while others are refused, and none if there is no limit.
+     */
+    private boolean isTimed(Bytes payload) {
+        QueueTime queue = group.queueTime();
+        return queue.limit().isZero() || !(queue.isOverLimit() ? isExempt.test(payload) : mayGoFirst(payload));
     }
 
     /** An urgent command may use the reserve. */
@@ -128,7 +143,9 @@ public final class CommandAdmission {
         List<Long> sessions = sessions(commands);
         sessions.forEach(urgent::enter);
         int count = commands.size();
-        Runnable endWait = group.queueTime().enter();
+        Runnable endWait = commands.stream().anyMatch(command -> isTimed(command.payload()))
+                ? group.queueTime().enter()
+                : () -> {};
         return () -> {
             endWait.run();
             admission.releaseAll(count, byteCount);

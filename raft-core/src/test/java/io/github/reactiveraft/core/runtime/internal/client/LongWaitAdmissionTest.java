@@ -137,6 +137,44 @@ class LongWaitAdmissionTest extends FrontendFixture {
     }
 
     @Test
+    void urgentCommandsThatWaitKeepNoOthersOut() {
+        ClientFrontend<Long, Long, Long> frontend = leading();
+        frontend.submit(URGENT).subscribe();
+        remote(frontend, ticket(1), URGENT).subscribe();
+        frontend.submitBatch(List.of(new BatchItem(ticket(2), encoded(URGENT)))).subscribe();
+        waitTooLong();
+
+        hearKind(frontend.submit(2L));
+        lab.commitAll();
+
+        assertThat(heard).containsExactly(20L);
+    }
+
+    @Test
+    void neitherDoThoseThatAFollowerHasForwarded() {
+        ClientFrontend<Long, Long, Long> frontend = following();
+        frontend.submit(URGENT).subscribe();
+        remote(frontend, ticket(1), URGENT).subscribe();
+        waitTooLong();
+
+        hearKind(frontend.submit(2L));
+
+        assertThat(heard).isEmpty();
+    }
+
+    @Test
+    void ordinaryCommandCountsAlsoInABatchOfUrgentOnes() {
+        ClientFrontend<Long, Long, Long> frontend = leading();
+        frontend.submitBatch(List.of(new BatchItem(ticket(1), encoded(URGENT)), new BatchItem(ticket(2), encoded(1))))
+                .subscribe();
+        waitTooLong();
+
+        hearKind(frontend.submit(2L));
+
+        assertThat(heard).containsExactly(Overloaded.class);
+    }
+
+    @Test
     void waitsEndWithTheLeadership() {
         ClientFrontend<Long, Long, Long> frontend = leading();
         hearKind(frontend.submit(1L));
