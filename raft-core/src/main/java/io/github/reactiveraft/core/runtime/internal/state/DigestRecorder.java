@@ -6,6 +6,7 @@ import io.github.reactiveraft.core.internal.files.DigestStorage;
 import io.github.reactiveraft.core.internal.files.StoredDigest;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.group.GroupStorage;
+import io.github.reactiveraft.core.runtime.internal.log.RecordsOnLoop;
 import io.github.reactiveraft.core.runtime.internal.loop.DrainLoop;
 import java.time.Duration;
 import java.util.Optional;
@@ -65,10 +66,15 @@ public final class DigestRecorder {
 
     /** Brings the file up to date, and answers on any thread. If that fails, the next digest tries again. */
     public Mono<Void> store() {
-        return Mono.defer(() -> isOutdated()
-                        ? storage.runOnIo(() -> wanted().ifPresentOrElse(files::storeDigest, files::voidDigest))
-                        : Mono.empty())
-                .onErrorComplete(StorageException.class);
+        return Mono.defer(() -> isOutdated() ? update() : Mono.empty()).onErrorComplete(StorageException.class);
+    }
+
+    private Mono<Void> update() {
+        Runnable update = () -> wanted().ifPresentOrElse(files::storeDigest, files::voidDigest);
+        boolean needsSync = wanted().isEmpty();
+        return storage.log() instanceof RecordsOnLoop && !needsSync
+                ? Mono.fromRunnable(update)
+                : storage.runOnIo(update);
     }
 
     private boolean isOutdated() {
