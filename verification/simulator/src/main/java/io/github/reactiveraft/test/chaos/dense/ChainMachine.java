@@ -13,7 +13,7 @@ import org.reactivestreams.Publisher;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** Keeps the head of one chain. A command with a negative id is invalid. */
+/** Keeps the head of one chain. A command with a negative id is invalid, and one in eight is urgent. */
 class ChainMachine implements StateMachine<ChainMachine.Extend, String, Link> {
     private static final Codec<Link> LINKS = Codec.of(
             link -> ByteBuffer.allocate(Integer.BYTES + 3 * Long.BYTES)
@@ -62,6 +62,11 @@ class ChainMachine implements StateMachine<ChainMachine.Extend, String, Link> {
         if (command.id() < 0) {
             throw new IllegalArgumentException("The id is negative");
         }
+    }
+
+    @Override
+    public boolean bypassesCommandQueues(Extend command) {
+        return command.id() % 8 == 0;
     }
 
     @Override

@@ -72,7 +72,7 @@ public record DensePlan(
                                 SessionPolicy.defaults().timeout())),
                 new SnapshotPolicy(any(random, 300, 2_000, 100_000), Long.MAX_VALUE, any(random, 0, 50, 5_000)),
                 SlowCode.draw(random, perSecond, timing),
-                heartbeat.multipliedBy(any(Simulation.ofSeed(seed).random("dense queue time"), 0, 0, 0, 0, 5, 10)),
+                heartbeat.multipliedBy(any(Simulation.ofSeed(seed).random("dense queue time"), 0, 0, 0, 2, 5, 10)),
                 random.nextInt(4) == 0);
     }
 
