@@ -92,6 +92,26 @@ class LastSyncTest {
         assertThat(open(disk).lastKnown()).isEqualTo(new EntryId(1, 30));
     }
 
+    /** Otherwise the header tells how long the file was. */
+    @Test
+    void fileThatIsCutOffIsDamageAlsoIfItsHeaderIsLost() throws IOException {
+        write(10);
+        storage.close();
+
+        for (int length = positionOf(8); length < positionOf(10) + PAYLOAD_BYTES; length++) {
+            CrashDisk damaged = disk.copy();
+            damaged.flip(lastSegment(), 3, 4);
+            try (DiskFile file = damaged.open(lastSegment(), false)) {
+                file.truncate(length);
+                file.force();
+            }
+
+            assertThat(InspectionCheck.require(damaged, "at " + length)).isEqualTo(StorageVerdict.DOUBTFUL);
+            assertThat(open(damaged).lastKnown()).isGreaterThanOrEqualTo(new EntryId(1, 10));
+            assertThat(open(damaged.kill()).lastKnown()).isGreaterThanOrEqualTo(new EntryId(1, 10));
+        }
+    }
+
     @Test
     void truncationIsNoDamage() throws IOException {
         write(10);

@@ -155,7 +155,7 @@ public final class LogScan {
         }
     }
 
-    private void finish(Segment segment) {
+    private void finish(Segment segment) throws IOException {
         StorageException beyond = synced.beyond();
         if (beyond != null) {
             disconnect(segment, end.position(), 0, beyond);
@@ -163,6 +163,10 @@ public final class LogScan {
         if (lastSync.segment() > segment.header().number()) {
             String what = "the log ends without a file number " + lastSync.segment();
             disconnect(segment, end.position(), 0, provenByLastSync(segment, end.position(), what));
+            endedWithIfKnown(closedWith());
+        } else if (log.isConnected() && provenEnd(segment) > segment.size()) {
+            // Without its header, the file itself does not show that it was cut off.
+            disconnect(segment, end.position(), 0, whyNotSynced(segment, end.position(), end.position()));
             endedWithIfKnown(closedWith());
         }
         if (log.isConnected()) {
@@ -201,7 +205,7 @@ public final class LogScan {
         long position = segment.dataStart();
         end = new SegmentScan.End(position, position, false);
         long garbageEnd = -1;
-        long syncedEnd = last ? Math.min(Math.max(synced.position(), recordedEnd(segment)), segment.size()) : 0;
+        long syncedEnd = last ? Math.min(provenEnd(segment), segment.size()) : 0;
         while (true) {
             if (last && position == synced.position()) {
                 endedWithIfKnown(synced.last());
@@ -239,6 +243,11 @@ public final class LogScan {
             }
             position = skip(segment, position, garbageEnd, why);
         }
+    }
+
+    /** How far other files prove that the last segment was durable. */
+    private long provenEnd(Segment segment) {
+        return Math.max(synced.position(), recordedEnd(segment));
     }
 
     /** How far the record of the last sync proves that this segment was durable. */
