@@ -26,11 +26,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import reactor.core.publisher.Mono;
 
 @Command(
         name = "import",
@@ -69,6 +71,7 @@ final class TableImportCommand extends ServiceCommand {
     @Mixin
     private FileOptions options = new FileOptions();
 
+    private final AtomicBoolean hasToldOfOverload = new AtomicBoolean();
     private long toldRows;
     private long toldBytes;
 
@@ -124,9 +127,26 @@ final class TableImportCommand extends ServiceCommand {
                 .onErrorMap(
                         FailureReason.UNKNOWN_BUILT_IN::isReasonOf,
                         older -> new RaftException.Rejected(
-                                "The leader runs a release that cannot import rows: upgrade all members", older))));
+                                "The leader runs a release that cannot import rows: upgrade all members", older))
+                .onErrorResume(TableImportCommand::isShed, this::asUnavailable)));
         return (Import.Answer)
                 TypeMapper.of(Import.Answer.class).decode(answer.text().getBytes(UTF_8));
+    }
+
+    /** A client does not send such a command again by itself. It is in no log, so its rows are not written twice. */
+    private static boolean isShed(Throwable failure) {
+        return failure instanceof RaftException.Overloaded refusal
+                && refusal.isDefinitelyNotDone()
+                && FailureReason.LONG_WAIT.isReasonOf(refusal);
+    }
+
+    /** The outcome after which {@link #send} pauses and tries again. */
+    private Mono<ServiceMessage> asUnavailable(Throwable refusal) {
+        if (!hasToldOfOverload.getAndSet(true)) {
+            tell("The import pauses while the service refuses commands because of its max-queue-time");
+        }
+        return Mono.just(
+                ServiceMessage.of("{\"unavailable\":" + Cells.quoted(String.valueOf(refusal.getMessage())) + "}"));
     }
 
     private RowReader readerOf(TextInput input, TableShape shape) throws IOException {
