@@ -65,6 +65,15 @@ class ProblemsTest {
     }
 
     @Test
+    void longWaitIsListedUnderTheFaultOfAVoterOfItsGroup() {
+        assertThat(arranged(
+                        own(ProblemCode.LONG_WAIT, "a", H1).suspecting(List.of(H1, H2)),
+                        own(ProblemCode.LONG_WAIT, "b", H1).suspecting(List.of(H1)),
+                        own(ProblemCode.DISK_STALLED, "a", H2)))
+                .containsExactly("[DISK_STALLED a, LONG_WAIT a]", "[LONG_WAIT b]");
+    }
+
+    @Test
     void whatDoesNotServeComesFirstAndWarningsLast() {
         assertThat(arranged(
                         own(ProblemCode.CLOCK, "a", H1),

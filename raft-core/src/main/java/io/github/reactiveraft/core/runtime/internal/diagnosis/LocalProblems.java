@@ -232,9 +232,10 @@ public final class LocalProblems {
             String advice = isRefusing
                     ? ", so it refuses new ones, as max-queue-time says: send less, or give the members more capacity"
                     : ": send less, and if callers give up and try again, set max-queue-time to less than half their timeout";
-            found.add(facts.own(
-                    ProblemCode.LONG_WAIT,
-                    group.self() + " has a command that has waited for " + DiagnosisPhrases.duration(wait) + advice));
+            String sentence = group.self() + " has a command that has waited for " + DiagnosisPhrases.duration(wait);
+            // Only a voter itself may know that its disk has stalled.
+            found.add(facts.own(ProblemCode.LONG_WAIT, sentence + advice)
+                    .suspecting(facts.quorum().membership().voters()));
         }
     }
 }
