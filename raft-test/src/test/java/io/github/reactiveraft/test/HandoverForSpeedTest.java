@@ -112,6 +112,29 @@ class HandoverForSpeedTest {
         assertThat(cluster.leader()).isNotSameAs(slow);
     }
 
+    /**
+     * It would hand over for its distance if it had been elected, but that does not make it slow where it is chosen.
+     */
+    @Seeds(2)
+    void pauseHoldsAFarPreferredMemberWhoseJobMakesItSlow(RaftClusters clusters) {
+        RaftCluster<Long, String, Long> cluster =
+                loaded(clusters.simulated(Sum::new, spec -> spec.probation(Duration.ZERO)));
+        var preferred = cluster.leader();
+        prefer(cluster, preferred);
+        for (var other : cluster.followers()) {
+            cluster.slowLink(preferred, other, Duration.ofMillis(40));
+            cluster.slowLink(other, preferred, Duration.ofMillis(40));
+        }
+        long term = term(cluster);
+
+        for (int second = 0; second < 100; second++) {
+            cluster.slowDisk(preferred, preferred.isLeader() ? 300 : 1);
+            cluster.advance(Duration.ofSeconds(1));
+        }
+
+        assertThat(term(cluster)).as("one handover, and the return").isEqualTo(term + 2);
+    }
+
     @Seeds(2)
     void slowLeaderThatIsCutOffFromOneFollowerGivesWayToTheOther(RaftClusters clusters) {
         RaftCluster<Long, String, Long> cluster = loaded(clusters);
@@ -141,7 +164,10 @@ class HandoverForSpeedTest {
     }
 
     private static RaftCluster<Long, String, Long> loaded(RaftClusters clusters) {
-        RaftCluster<Long, String, Long> cluster = clusters.simulated(Sum::new);
+        return loaded(clusters.simulated(Sum::new));
+    }
+
+    private static RaftCluster<Long, String, Long> loaded(RaftCluster<Long, String, Long> cluster) {
         cluster.submit(1L).then(cluster.awaitConverged()).block();
         var client = cluster.backgroundClient("load");
         Flux.interval(Duration.ofMillis(400), cluster.scheduler())

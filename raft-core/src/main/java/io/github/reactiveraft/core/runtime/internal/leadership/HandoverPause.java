@@ -32,9 +32,11 @@ public final class HandoverPause {
     /**
      * This member becomes the leader. The pause does not hold it if it was slow before it led, because the load is not
      * the cause then. Nor does it hold one that has been put on probation meanwhile, which doubles as well.
+     *
+     * @param callers those by which this leadership is judged
      */
-    public void onLeading(NodeId self, Membership members) {
-        isLifted = succession.wouldHandOver(self, members, Callers.ANYWHERE)
+    public void onLeading(NodeId self, Membership members, Callers callers) {
+        isLifted = succession.wouldHandOver(self, members, callers)
                 || succession.probations().hasBegunAfter(self, last.at());
     }
 

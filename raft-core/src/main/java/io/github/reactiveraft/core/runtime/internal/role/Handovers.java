@@ -12,6 +12,7 @@ import io.github.reactiveraft.core.protocol.RaftView;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.leadership.FormerLeader;
 import io.github.reactiveraft.core.runtime.internal.leadership.HandoverPause;
+import io.github.reactiveraft.core.runtime.internal.leadership.HandoverRule.Callers;
 import io.github.reactiveraft.core.runtime.internal.peer.MessageType;
 import io.github.reactiveraft.core.runtime.internal.peer.PeerClients;
 import org.slf4j.Logger;
@@ -86,8 +87,8 @@ public final class Handovers {
         }
     }
 
-    void onLeading(RaftView view) {
-        pause.onLeading(view.self(), view.membership());
+    void onLeading(RaftView view, Callers callers) {
+        pause.onLeading(view.self(), view.membership(), callers);
     }
 
     boolean isPausing() {

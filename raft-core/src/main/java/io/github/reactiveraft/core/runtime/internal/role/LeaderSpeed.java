@@ -61,10 +61,13 @@ final class LeaderSpeed {
     }
 
     private HandoverRule rule(Membership members) {
-        Callers callers = members.isPreferred(group.self())
+        return new HandoverRule(group.self(), members.voters(), callers(members));
+    }
+
+    Callers callers(Membership members) {
+        return members.isPreferred(group.self())
                 ? Callers.WITH_LEADER
                 : wasChosen ? Callers.NEAR_LEADER : Callers.ANYWHERE;
-        return new HandoverRule(group.self(), members.voters(), callers);
     }
 
     /** Names no faster voter unless this leader has been slow for some rounds, and still is. */

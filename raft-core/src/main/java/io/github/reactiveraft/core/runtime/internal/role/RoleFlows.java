@@ -118,6 +118,7 @@ public final class RoleFlows {
         GroupContext group = leadership.group();
         LeaderSpeed speed =
                 new LeaderSpeed(group, succession, wasAsked || group.host().isShared());
+        handovers.onLeading(view, speed.callers(view.membership()));
         Flux<Event> proposals = Flux.merge(
                 new MembershipChange(leadership, followers).steps(),
                 new PreferredLeaders(leadership, followers::isReady, succession, connections).handovers(),
@@ -136,7 +137,6 @@ public final class RoleFlows {
             wasAsked = false;
         } else if (view.role() == Role.LEADER) {
             electionTimer.onLeading(view.term());
-            handovers.onLeading(view);
             handovers.formerLeader().takeLost().ifPresent(succession.probations()::onLost);
         } else if (view.isHandover()) {
             handovers.formerLeader().onResigning();
