@@ -6,7 +6,7 @@ import reactor.util.context.ContextView;
 /**
  * Marks the commands that keep a worker's lease, in their subscriber's context. They go in a session in which their
  * client has no other command under way, and in no batch, so that they do not depend on the answers to its other
- * commands (ADR 0086).
+ * commands (ADR 0086). A remote client counts them, and the reads of a worker, apart from its other calls.
  */
 public final class OwnSession {
 

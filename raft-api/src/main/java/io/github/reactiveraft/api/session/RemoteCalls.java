@@ -4,6 +4,7 @@ import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.Codecs;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.ReadMode;
+import io.github.reactiveraft.api.internal.OwnSession;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.Ticket;
 import io.github.reactiveraft.api.session.GatewayClient.Attachment;
@@ -29,6 +30,10 @@ final class RemoteCalls<C, Q, R> {
     private final ClusterBinding binding;
     private final Retries retries;
     private final Admission admission;
+
+    /** For the calls that are marked by {@link OwnSession}, so that the client's other calls cannot crowd them out. */
+    private final Admission ofWorkers;
+
     private final ClientBudget budget;
     private final PayloadCodec payloads;
 
@@ -48,16 +53,17 @@ final class RemoteCalls<C, Q, R> {
         this.budget = budget;
         this.payloads = new PayloadCodec(bounds.entryBytes());
         this.admission = new Admission("this client", bounds.maxCount(), bounds.maxBytes());
+        this.ofWorkers = new Admission("this client's workers", bounds.maxCount(), bounds.maxBytes());
     }
 
     Mono<R> submit(C command) {
         Attachment<C> first = attachment.get();
         Mono<R> once = Submission.of((submission, outcome) ->
-                new Command(outcome, admitted(commandCodec, command), command, first, submission).start());
+                new Command(outcome, admitted(commandCodec, command, admissionOf(outcome)), command, first, submission).start());
         return first.versions().isKnownInForce(command)
                 ? once
                 : first.versions().before(command, once, () -> {
-                    int size = admitted(commandCodec, command).length();
+                    int size = admitted(commandCodec, command, admission).length();
                     return () -> budget.release(admission, size);
                 });
     }
@@ -73,7 +79,7 @@ final class RemoteCalls<C, Q, R> {
             public void subscribe(CoreSubscriber<? super R> actual) {
                 Bytes payload;
                 try {
-                    payload = admitted(queryCodec, query);
+                    payload = admitted(queryCodec, query, admissionOf(actual));
                 } catch (RaftException refused) {
                     Operators.error(actual, refused);
                     return;
@@ -88,9 +94,13 @@ final class RemoteCalls<C, Q, R> {
         return payloads.decodeResult(resultCodec, value);
     }
 
-    private <T> Bytes admitted(Supplier<Codec<T>> codec, T value) {
+    private Admission admissionOf(CoreSubscriber<?> caller) {
+        return OwnSession.isMarked(caller.currentContext()) ? ofWorkers : admission;
+    }
+
+    private <T> Bytes admitted(Supplier<Codec<T>> codec, T value, Admission counting) {
         Bytes payload = payloads.encodeRequest(codec, value);
-        budget.admit(admission, payload.length());
+        budget.admit(counting, payload.length());
         return payload;
     }
 
@@ -99,11 +109,13 @@ final class RemoteCalls<C, Q, R> {
     private abstract class Call extends ResumingSubscriber<Bytes, R> {
 
         final Bytes payload;
+        private final Admission counting;
         private final long begunAt = retries.now();
 
         Call(CoreSubscriber<? super R> actual, Bytes payload) {
             super(actual);
             this.payload = payload;
+            this.counting = admissionOf(actual);
         }
 
         abstract Mono<Bytes> firstAttempt();
@@ -124,7 +136,7 @@ final class RemoteCalls<C, Q, R> {
 
         @Override
         void ended() {
-            budget.release(admission, payload.length());
+            budget.release(counting, payload.length());
         }
     }
 

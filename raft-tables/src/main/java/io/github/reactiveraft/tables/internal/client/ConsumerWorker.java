@@ -8,6 +8,7 @@ import io.github.reactiveraft.api.session.UserCodeGuard;
 import io.github.reactiveraft.tables.Command;
 import io.github.reactiveraft.tables.Delivery;
 import io.github.reactiveraft.tables.DurableConsumer;
+import io.github.reactiveraft.tables.Query;
 import io.github.reactiveraft.tables.internal.json.InvalidValueException;
 import io.github.reactiveraft.tables.internal.json.Json;
 import io.github.reactiveraft.tables.internal.json.JsonType;
@@ -212,7 +213,7 @@ public final class ConsumerWorker<E> implements Supplier<Mono<Void>> {
     }
 
     private Mono<Void> work() {
-        Mono<BuiltIn.Backlog> claimable = calls.read(new BuiltIn.GetBacklog(consumer.name()), ReadMode.LINEARIZABLE)
+        Mono<BuiltIn.Backlog> claimable = readOwn(new BuiltIn.GetBacklog(consumer.name()))
                 .flatMap(backlog -> backlog.waiting() == 0
                         ? awaitEvent(backlog).map(emitted -> backlog)
                         : backlog.leased() ? pause(POLL).then(Mono.empty()) : Mono.just(backlog));
@@ -252,6 +253,11 @@ public final class ConsumerWorker<E> implements Supplier<Mono<Void>> {
     /** For the commands that take, renew and release its lease. */
     <R> Mono<R> submitOwn(Command<R> command) {
         return calls.submit(command).contextWrite(OwnSession::mark);
+    }
+
+    /** For the queries without which it cannot work. */
+    <R> Mono<R> readOwn(Query<R> query) {
+        return calls.read(query, ReadMode.LINEARIZABLE).contextWrite(OwnSession::mark);
     }
 
     /** Empty after a pause without an event. The watch only saves time, so it does not matter if it fails. */

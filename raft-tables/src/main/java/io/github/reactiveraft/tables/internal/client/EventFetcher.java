@@ -1,7 +1,6 @@
 package io.github.reactiveraft.tables.internal.client;
 
 import io.github.reactiveraft.api.RaftException;
-import io.github.reactiveraft.api.ReadMode;
 import io.github.reactiveraft.tables.Refusal;
 import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
 import java.util.List;
@@ -36,7 +35,7 @@ final class EventFetcher {
         BuiltIn.GetWaiting query = new BuiltIn.GetWaiting(worker.consumer.name(), lease.number, after, limit, again);
         return lease.renewing(
                         reads
-                                ? Mono.zipDelayError(settled, worker.calls.read(query, ReadMode.LINEARIZABLE))
+                                ? Mono.zipDelayError(settled, worker.readOwn(query))
                                         .onErrorMap(
                                                 Exceptions::isMultiple,
                                                 both -> Exceptions.unwrapMultiple(both)

@@ -35,6 +35,7 @@ import io.github.reactiveraft.core.runtime.internal.proposal.CommandAdmission;
 import io.github.reactiveraft.core.runtime.internal.proposal.CommandBatches;
 import io.github.reactiveraft.core.runtime.internal.proposal.CommandValidator;
 import io.github.reactiveraft.core.runtime.internal.proposal.ProposalQueue;
+import io.github.reactiveraft.core.runtime.internal.proposal.UrgentCommands;
 import io.github.reactiveraft.core.runtime.internal.read.ClientReads;
 import java.time.Duration;
 import java.util.List;
@@ -103,13 +104,15 @@ public final class ClientFrontend<C, Q, R> {
         this.unshared = result -> PayloadCodec.unshared(resultCodec, result);
         this.payloads = new PayloadCodec(settings.limits().entryBytes());
         this.validator = new CommandValidator<>(settings.node(), machine, payloads, loop);
-        this.admission = new CommandAdmission(group, this::refusal, validator::bypassesCommandQueues);
+        int urgentBytes =
+                machine.leaderExecution().isPresent() ? UrgentCommands.EXECUTED_BYTES : UrgentCommands.SMALL_BYTES;
+        this.admission = new CommandAdmission(group, this::refusal, validator::bypassesCommandQueues, urgentBytes);
         if (machine.leaderExecution().isEmpty()) {
             group.heap().countWaiting(admission.withoutReserve());
         }
         this.leaders = new LeaderLookup(settings, loop, publisher, this::refusal);
         this.proposals = new ProposalQueue<>(loop, settings.node(), settings.limits(), logTime);
-        proposals.letPass(validator::bypassesCommandQueues);
+        proposals.letPass(admission::mayGoFirst);
         this.batches = newBatches(group, validator::requireFitsAndValid, payloads);
         this.forwardedBatches = newBatches(group, validator::requireValid, PayloadCodec.OF_MEMBERS);
         this.forwarding = new LeaderForwarding(group, transport, publisher, loop::start);
@@ -290,9 +293,9 @@ public final class ClientFrontend<C, Q, R> {
     public Mono<Long> openSession() {
         NodeId leader = leaders.leaderToAsk();
         return leader == null
-                ? proposals.openSession(opening, admission.admit(opening.entryBytes()))
+                ? proposals.openSession(opening, admission.admitOpening(opening.entryBytes()))
                 : Mono.using(
-                        () -> admission.admit(opening.entryBytes()),
+                        () -> admission.admitOpening(opening.entryBytes()),
                         release -> forwarding.openSession(leader),
                         Runnable::run);
     }
@@ -321,7 +324,7 @@ public final class ClientFrontend<C, Q, R> {
                             throw new IllegalStateException("Others answer " + forward.kind());
                         case OPEN_SESSION ->
                             proposals
-                                    .openSession(opening, admission.admit(opening.entryBytes()))
+                                    .openSession(opening, admission.admitOpening(opening.entryBytes()))
                                     .map(ForwardedAnswers::done);
                     };
                 })

@@ -11,6 +11,7 @@ import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.group.QueueTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -28,17 +29,24 @@ public final class CommandAdmission {
     /** For {@link UrgentCommands}, if the admission is full. */
     private final Admission reserve;
 
+    /** A larger command is not decoded to find out whether it may go first. */
+    private final int urgentBytes;
+
     /**
      * @param refusal reports a refusal, and returns it
      * @param isExempt whether a command is admitted however long others have waited
+     * @param urgentBytes the size of the largest command that may go first
      */
-    public CommandAdmission(GroupContext group, UnaryOperator<RaftException> refusal, Predicate<Bytes> isExempt) {
+    public CommandAdmission(
+            GroupContext group, UnaryOperator<RaftException> refusal, Predicate<Bytes> isExempt, int urgentBytes) {
+        this.urgentBytes = urgentBytes;
         this.group = group;
         this.isExempt = isExempt;
         this.refusal = refusal;
         this.admission = group.newAdmission();
         int reserveCount = group.limits().pendingCount() / 4;
-        this.reserve = new Admission(group.self().value(), reserveCount, Long.MAX_VALUE);
+        long smallBytes = (long) reserveCount * (EntryBatch.ENTRY_OVERHEAD + UrgentCommands.SMALL_BYTES);
+        this.reserve = new Admission(group.self().value(), reserveCount, smallBytes + urgentBytes);
     }
 
     public Admission withoutReserve() {
@@ -67,23 +75,27 @@ public final class CommandAdmission {
 
     /** Counts a request, or refuses it by an exception; the result ends the counting. */
     public Runnable admit(int size) {
-        RaftException overloaded = admission.admit(size);
-        if (overloaded != null) {
-            throw refusal.apply(overloaded);
-        }
-        return () -> admission.release(size);
+        return admit(size, () -> false);
     }
 
     /** Whether a command is small, and urgent in the eyes of the state machine. Asking that decodes it. */
     public boolean mayGoFirst(Bytes payload) {
-        return payload.length() <= UrgentCommands.SMALL_BYTES && isExempt.test(payload);
+        return payload.length() <= urgentBytes && isExempt.test(payload);
     }
 
     /** Like {@link #admit(int)} for a command without a ticket yet, which may use the reserve if it may go first. */
     public Runnable admitCommand(Bytes payload) {
-        int size = EntryBatch.ENTRY_OVERHEAD + payload.length();
+        return admit(EntryBatch.ENTRY_OVERHEAD + payload.length(), () -> mayGoFirst(payload));
+    }
+
+    /** Likewise for the opening of a session. It may use the reserve, because an urgent command may be waiting for it. */
+    public Runnable admitOpening(int size) {
+        return admit(size, () -> true);
+    }
+
+    private Runnable admit(int size, BooleanSupplier mayUseReserve) {
         RaftException overloaded = admission.admit(size);
-        if (overloaded != null && (!mayGoFirst(payload) || reserve.admit(size) != null)) {
+        if (overloaded != null && (!mayUseReserve.getAsBoolean() || reserve.admit(size) != null)) {
             throw refusal.apply(overloaded);
         }
         Admission counted = overloaded == null ? admission : reserve;

@@ -33,9 +33,6 @@ import reactor.util.concurrent.Queues;
  */
 public final class ProposalQueue<R> {
 
-    /** Enough for the largest acknowledgement of a worker. A larger command is not decoded to find out. */
-    private static final int MAX_URGENT_BYTES = 256 << 10;
-
     private final RaftLoop loop;
     private final RaftLimits limits;
     private final LongSupplier logTime;
@@ -190,7 +187,7 @@ public final class ProposalQueue<R> {
 
     private boolean isUrgent(Proposal entry) {
         return entry.type() == EntryType.COMMAND
-                ? entry.payload().length() <= MAX_URGENT_BYTES && isUrgentCommand.test(entry.payload())
+                ? isUrgentCommand.test(entry.payload())
                 : entry.type() == EntryType.OPEN_SESSION;
     }
 
