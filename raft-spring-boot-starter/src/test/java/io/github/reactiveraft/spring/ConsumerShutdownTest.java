@@ -76,6 +76,8 @@ class ConsumerShutdownTest extends ApplicationFixture {
                                         () -> client.submit(new Note()).block()))
                                 .then(Mono.fromFuture(() ->
                                         client.submit(new Note(), delivery.id()).toFuture()))
+                                .then(Mono.fromFuture(() -> ServiceClient.partOf(delivery, client.submit(new Note()))
+                                        .toFuture()))
                                 .doOnSuccess(none -> done.complete(true)))
                 .contextWrite(context -> context.put(KeyedRequest.NAME, starting))
                 .subscribe();

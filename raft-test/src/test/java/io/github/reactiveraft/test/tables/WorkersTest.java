@@ -178,7 +178,7 @@ class WorkersTest {
         site.cluster
                 .drive(site.shop.submit(new BuiltIn.DiscardFailed("event/payments@1")))
                 .block();
-        site.orderFor("bob");
+        site.orderFor("ann");
         site.advance(10_000);
         assertThat(site.failed()).singleElement().asString().contains("handover", "key \"ann\"");
         site.advance(45_000);

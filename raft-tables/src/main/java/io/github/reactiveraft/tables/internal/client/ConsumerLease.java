@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 import reactor.core.scheduler.Scheduler;
@@ -34,6 +35,10 @@ final class ConsumerLease {
     private final ConsumerWorker<?> worker;
     private final Scheduler timers;
     private final Set<EffectAttempt> running = new LinkedHashSet<>();
+
+    /** Those of the running attempts that have begun under a lease which an operator has ended. */
+    private final Set<EffectAttempt> inherited = new LinkedHashSet<>();
+
     private final Sinks.Empty<Void> returned = Sinks.empty();
 
     /** Lets the worker look for the next lease, although the end of this one may go on. */
@@ -47,6 +52,7 @@ final class ConsumerLease {
 
     private boolean isHeldBack;
     private boolean hasEnded;
+    private @Nullable ConsumerLease heir;
 
     /** @param claimedAt when the claim was sent, in nanoseconds */
     ConsumerLease(ConsumerWorker<?> worker, long number, long claimedAt) {
@@ -108,7 +114,7 @@ final class ConsumerLease {
     }
 
     Mono<Void> run(EffectContext context, Mono<Void> effect, Runnable onSuccess) {
-        return run(new EffectAttempt(worker.calls, context, Mono.empty()), effect, onSuccess);
+        return run(new EffectAttempt(worker.calls, context, EventQueues.ANY_KEY, lease -> Mono.empty()), effect, onSuccess);
     }
 
     /**
@@ -140,13 +146,14 @@ final class ConsumerLease {
                 .then(Mono.error(new TimeoutException("It was cancelled, because the cluster has answered too late")));
     }
 
-    /** A call from an earlier lease of this worker may still hang. It holds up only its own event. */
+    /** A call from an earlier lease of this worker may still hang. It holds up only its own key. */
     private synchronized boolean mayBegin(EffectAttempt attempt) {
         return !hasEnded
                 && !isHeldBack
                 && !worker.isStopping()
                 && isYoungerThan(GRACE)
-                && !worker.unreturned.contains(attempt.context.id());
+                && !worker.unreturned.contains(attempt.context.id())
+                && inherited.stream().noneMatch(attempt::excludes);
     }
 
     private synchronized boolean enter(EffectAttempt attempt) {
@@ -154,15 +161,52 @@ final class ConsumerLease {
     }
 
     private void onReturned(EffectAttempt attempt) {
+        worker.unreturned.remove(attempt.context.id());
+        forget(attempt);
+    }
+
+    private void forget(EffectAttempt attempt) {
         boolean isLast;
+        ConsumerLease next;
         synchronized (this) {
             running.remove(attempt);
-            worker.unreturned.remove(attempt.context.id());
+            inherited.remove(attempt);
             isLast = running.isEmpty() && hasEnded;
+            next = heir;
         }
-        if (isLast) {
-            returned.emitEmpty(Sinks.EmitFailureHandler.FAIL_FAST);
+        if (next != null) {
+            next.forget(attempt);
+        } else if (isLast) {
+            stopWaiting();
         }
+    }
+
+    private void stopWaiting() {
+        // It fails only if another thread has done the same.
+        var unused = returned.tryEmitEmpty();
+    }
+
+    /** Whether it is lost, its cancelled effects have had their time to stop, and calls still hang. */
+    synchronized boolean needsHeir() {
+        return isLost && !running.isEmpty() && now() - cancelledAt >= BuiltIn.LEASE.toNanos();
+    }
+
+    /** Takes over the hanging calls of a lease that an operator has ended. It then waits for them in its place. */
+    void inheritFrom(ConsumerLease former) {
+        synchronized (this) {
+            inherited.addAll(former.passTo(this));
+            running.addAll(inherited);
+        }
+        former.stopWaiting();
+    }
+
+    private synchronized List<EffectAttempt> passTo(ConsumerLease next) {
+        heir = next;
+        return running();
+    }
+
+    synchronized boolean hasInheritedCalls() {
+        return !inherited.isEmpty();
     }
 
     /** Sets whether attempts have to wait, and returns whether none is running. */
@@ -212,7 +256,7 @@ final class ConsumerLease {
         return Mono.delay(GRACE.plus(ConsumerWorker.RENEWAL), timers)
                 .flatMapIterable(due -> running())
                 .take(REPORTED_EFFECTS)
-                .flatMap(attempt -> attempt.report)
+                .flatMap(attempt -> attempt.report.apply(this))
                 .repeat(() -> !running().isEmpty())
                 .then();
     }

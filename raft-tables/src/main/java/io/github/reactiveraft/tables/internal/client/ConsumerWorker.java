@@ -15,6 +15,7 @@ import io.github.reactiveraft.tables.internal.json.JsonType;
 import io.github.reactiveraft.tables.internal.json.TypeMapper;
 import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -56,8 +57,8 @@ public final class ConsumerWorker<E> implements Supplier<Mono<Void>> {
 
     static final String BARRIER_CAUSE = BuiltIn.Failed.HOLDS_UP
             + "All later events wait, because its empty ordering key is a barrier: see emptyKeyIsOrdinary()";
-    private static final String HANDOVER_CAUSE = BuiltIn.Failed.HOLDS_UP
-            + "The handover of its consumer waits until this effect returns, or its process ends";
+    private static final String HANDOVER_CAUSE = BuiltIn.Failed.HOLDS_UP_HANDOVER
+            + " of its consumer waits until this effect returns, or its process ends";
     private static final Duration LONGEST_GRACE = Duration.ofDays(365);
 
     /** As many as in a claim, whose answer has fitted the limits of the cluster. */
@@ -88,6 +89,9 @@ public final class ConsumerWorker<E> implements Supplier<Mono<Void>> {
     private volatile boolean mayAcknowledge = true;
     private volatile String lastProblem = "";
     private volatile boolean hasToldLevel;
+
+    /** The latest lease under which effects have run in parallel. */
+    private volatile @Nullable ConsumerLease latest;
 
     /**
      * How many effects may run at a time, and which events must stay in their order.
@@ -216,7 +220,7 @@ public final class ConsumerWorker<E> implements Supplier<Mono<Void>> {
         Mono<BuiltIn.Backlog> claimable = readOwn(new BuiltIn.GetBacklog(consumer.name()))
                 .flatMap(backlog -> backlog.waiting() == 0
                         ? awaitEvent(backlog).map(emitted -> backlog)
-                        : backlog.leased() ? pause(POLL).then(Mono.empty()) : Mono.just(backlog));
+                        : backlog.leased() && toSucceed() == null ? pause(POLL).then(Mono.empty()) : Mono.just(backlog));
         return Mono.firstWithSignal(stopping().then(Mono.empty()), claimable)
                 .flatMap(this::claim)
                 .onErrorResume(
@@ -277,16 +281,35 @@ public final class ConsumerWorker<E> implements Supplier<Mono<Void>> {
             LOG.warn("consumer={} runs one effect at a time until the cluster is at feature level 3", consumer.name());
         }
         long claimedAt = calls.timers.now(TimeUnit.NANOSECONDS);
-        return submitOwn(new BuiltIn.Claim(consumer.name()))
+        ConsumerLease former = backlog.leased() ? toSucceed() : null;
+        return (former == null ? submitOwn(new BuiltIn.Claim(consumer.name())) : succeed(former))
                 .timeout(BuiltIn.LEASE, calls.timers)
                 .flatMap(batch -> {
                     ConsumerLease lease = new ConsumerLease(this, batch.lease(), claimedAt);
-                    return parallelism != null && backlog.canSettle()
-                            ? new ParallelDeliveries<>(this, lease, parallelism, backlog.canPassWindow())
-                                    .run(batch.events())
-                            : new SerialDeliveries<>(this, lease).run(batch.events(), backlog.canSettle());
+                    if (parallelism == null || !backlog.canSettle()) {
+                        return new SerialDeliveries<>(this, lease).run(batch.events(), backlog.canSettle());
+                    }
+                    if (former != null) {
+                        lease.inheritFrom(former);
+                    }
+                    latest = lease;
+                    return new ParallelDeliveries<>(this, lease, parallelism, backlog.canPassWindow())
+                            .run(batch.events());
                 })
                 .onErrorMap(InvalidValueException.class, Calls::unreadable);
+    }
+
+    /** A lease with hanging calls, which keeps all other workers out if an operator has ended it. */
+    private @Nullable ConsumerLease toSucceed() {
+        ConsumerLease former = latest;
+        return former != null && former.needsHeir() ? former : null;
+    }
+
+    /** Asks for the next lease. A leader of 0.6 only answers with the ended one. */
+    private Mono<BuiltIn.Batch> succeed(ConsumerLease former) {
+        return submitOwn(new BuiltIn.Settle(consumer.name(), BuiltIn.revoked(former.number), List.of(), 0, 0, false))
+                .filter(batch -> batch.lease() > 0)
+                .switchIfEmpty(pause(POLL).then(Mono.empty()));
     }
 
     /** Workers of all releases must compute the same id. Members recognize it among idempotency keys. */
@@ -312,12 +335,7 @@ public final class ConsumerWorker<E> implements Supplier<Mono<Void>> {
     Mono<Void> attempt(ConsumerLease lease, Task<E> task, Runnable onSuccess) {
         Delivery<E> delivery = task.delivery();
         Mono<Void> slow = Mono.delay(SLOW_EFFECT, calls.timers)
-                .flatMap(due -> tellRunning(
-                        lease,
-                        task,
-                        Objects.equals(task.key(), EventQueues.ANY_KEY)
-                                ? BARRIER_CAUSE
-                                : "The effect has not ended within " + SLOW_EFFECT.toSeconds() + " s"))
+                .flatMap(due -> tellRunning(lease, task, whySlow(lease, task)))
                 .repeat()
                 .then();
         EffectContext own = new EffectContext(
@@ -328,13 +346,22 @@ public final class ConsumerWorker<E> implements Supplier<Mono<Void>> {
                         .contextWrite(context -> context.put(EffectContext.class, own)))
                 .then();
         EffectAttempt attempt =
-                new EffectAttempt(calls, own, Mono.defer(() -> tellRunning(lease, task, HANDOVER_CAUSE)));
+                new EffectAttempt(calls, own, Objects.requireNonNullElse(task.key(), EventQueues.ANY_KEY), heldUp -> tellRunning(heldUp, task, HANDOVER_CAUSE));
         return Mono.firstWithSignal(lease.run(attempt, Mono.firstWithSignal(lostErrors.next(), ended), onSuccess), slow)
                 .doOnError(failure -> LOG.warn(
                         "consumer={} id={} the effect has failed, and will be tried again",
                         consumer.name(),
                         delivery.id(),
                         failure));
+    }
+
+    private String whySlow(ConsumerLease lease, Task<E> task) {
+        if (Objects.equals(task.key(), EventQueues.ANY_KEY)) {
+            return BARRIER_CAUSE;
+        }
+        return lease.hasInheritedCalls() && !unreturned.contains(task.delivery().id())
+                ? "The effect has not begun, because the call for a discarded event has not returned"
+                : "The effect has not ended within " + SLOW_EFFECT.toSeconds() + " s";
     }
 
     /** Lists an effect that is still running, with what an operator needs to find its call. */

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import reactor.core.Disposable;
 import reactor.core.Exceptions;
@@ -18,8 +19,10 @@ public final class EffectAttempt {
 
     final EffectContext context;
 
-    /** Lists the event as one that holds up a handover. */
-    final Mono<Void> report;
+    /** Lists the event as one that holds up the handover of a lease. */
+    final Function<ConsumerLease, Mono<Void>> report;
+
+    private final Object key;
 
     private final Calls calls;
     private final BlockingCalls blockingCalls;
@@ -31,7 +34,9 @@ public final class EffectAttempt {
     private boolean hasStartedCall;
     private volatile boolean isOver;
 
-    EffectAttempt(Calls calls, EffectContext context, Mono<Void> report) {
+    /** @param key the ordering key of its event */
+    EffectAttempt(Calls calls, EffectContext context, Object key, Function<ConsumerLease, Mono<Void>> report) {
+        this.key = key;
         this.calls = calls;
         this.context = context;
         this.report = report;
@@ -75,6 +80,11 @@ public final class EffectAttempt {
         }
         hasStartedCall = true;
         unstarted.clear();
+    }
+
+    /** Whether the events of both have to keep their order. */
+    boolean excludes(EffectAttempt other) {
+        return key.equals(other.key) || key.equals(EventQueues.ANY_KEY) || other.key.equals(EventQueues.ANY_KEY);
     }
 
     /** False once the effect has signalled or was cancelled, although its blocking calls may go on. */

@@ -191,7 +191,7 @@ final class ParallelDeliveries<E> {
 
     private boolean isOver() {
         if (queues.isEmpty()) {
-            return !mayHaveMore || withoutKey != null;
+            return (!mayHaveMore || withoutKey != null) && !lease.hasInheritedCalls();
         }
         long now = timers.now(TimeUnit.NANOSECONDS);
         boolean hasGivenUp = failureTimeout.hasGivenUp(now, queues);

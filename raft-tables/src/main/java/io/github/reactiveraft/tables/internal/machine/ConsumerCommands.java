@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.LongPredicate;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -52,19 +53,28 @@ final class ConsumerCommands {
     }
 
     static BuiltIn.@Nullable Batch claim(BuiltIn.Claim claim, Transaction tx) {
-        Optional<Table<Long, BuiltIn.Waiting>> outbox = outbox(claim.consumer(), tx);
+        return grant(claim.consumer(), Optional.empty(), tx);
+    }
+
+    /** Gives out the next lease if the present one is as expected. */
+    private static BuiltIn.@Nullable Batch grant(String consumer, Optional<Long> expected, Transaction tx) {
+        Optional<Table<Long, BuiltIn.Waiting>> outbox = outbox(consumer, tx);
         if (outbox.isEmpty()
                 || ((PendingTransaction) tx).state.isPaused()
-                || tx.get(OwnTables.LEASES, claim.consumer()).isPresent()) {
+                || !tx.get(OwnTables.LEASES, consumer).equals(expected)) {
             return null;
         }
         if (((PendingTransaction) tx).state.log().isPresent()) {
-            unlist(claim.consumer(), number -> tx.get(outbox.get(), number).isEmpty(), tx);
+            unlistIf(
+                    consumer,
+                    failed -> failed.cause().startsWith(BuiltIn.Failed.HOLDS_UP_HANDOVER)
+                            || tx.get(outbox.get(), FailedWork.eventNumber(failed)).isEmpty(),
+                    tx);
         }
         List<BuiltIn.Waiting> events = eventsAfter(0, BATCH_EVENTS, outbox.get(), tx);
         return events.isEmpty()
                 ? null
-                : new BuiltIn.Batch(tx.put(OwnTables.LEASES, claim.consumer(), tx.index(), BuiltIn.LEASE), events);
+                : new BuiltIn.Batch(tx.put(OwnTables.LEASES, consumer, tx.index(), BuiltIn.LEASE), events);
     }
 
     private static List<BuiltIn.Waiting> eventsAfter(
@@ -111,8 +121,8 @@ final class ConsumerCommands {
         Optional<Long> lease = tx.get(OwnTables.LEASES, report.consumer());
         boolean isCurrent = event.isPresent() && lease.equals(Optional.of(report.lease()));
         // The call for an event that an operator has retried or discarded may still keep all workers out.
-        boolean keepsOthersOut =
-                BuiltIn.Failed.holdsUpOthers(report.cause()) && lease.equals(Optional.of(revoked(report.lease())));
+        boolean keepsOthersOut = report.cause().startsWith(BuiltIn.Failed.HOLDS_UP_HANDOVER)
+                && lease.map(Math::abs).equals(Optional.of(report.lease()));
         if (!isCurrent && !keepsOthersOut) {
             return;
         }
@@ -166,6 +176,10 @@ final class ConsumerCommands {
     static BuiltIn.@Nullable Batch settle(BuiltIn.Settle settle, Transaction tx) {
         if (settle.done().size() > BuiltIn.DELIVERY_WINDOW) {
             throw new Refusal("At most " + BuiltIn.DELIVERY_WINDOW + " events can be done at once");
+        }
+        if (settle.lease() < 0) {
+            // Only the worker that had the lease knows which keys its calls still hold up, so no other gets the next.
+            return grant(settle.consumer(), Optional.of(settle.lease()), tx);
         }
         Table<Long, BuiltIn.Waiting> outbox =
                 leasedOutbox(settle.consumer(), settle.lease(), tx).orElse(null);
@@ -222,21 +236,20 @@ final class ConsumerCommands {
     }
 
     private static void unlist(String consumer, LongPredicate isDone, Transaction tx) {
+        unlistIf(consumer, failed -> isDone.test(FailedWork.eventNumber(failed)), tx);
+    }
+
+    private static void unlistIf(String consumer, Predicate<BuiltIn.Failed> isOver, Transaction tx) {
         tx.values(OwnTables.FAILED, failedEvents(consumer))
-                .filter(failed -> isDone.test(FailedWork.eventNumber(failed)))
+                .filter(isOver)
                 .toList()
                 .forEach(failed -> tx.remove(OwnTables.FAILED, failed.id()));
     }
 
-    /** What stands for a lease that an operator has ended. */
-    static long revoked(long lease) {
-        return -Math.abs(lease);
-    }
-
     /** Its worker still keeps others out for as long as it has effects that have not returned. */
     private static void extendIfRevoked(String consumer, long lease, boolean isRelease, Transaction tx) {
-        if (!isRelease && tx.get(OwnTables.LEASES, consumer).equals(Optional.of(revoked(lease)))) {
-            renew(consumer, revoked(lease), false, tx);
+        if (!isRelease && tx.get(OwnTables.LEASES, consumer).equals(Optional.of(BuiltIn.revoked(lease)))) {
+            renew(consumer, BuiltIn.revoked(lease), false, tx);
         }
     }
 

@@ -108,7 +108,7 @@ record FailedWork(Draft draft, Timers timers, Migrations migrations) {
     /** The lease passes to nobody, so that the worker has given up its effect before another one begins. */
     private void stopWorker(String consumer) {
         draft.get(OwnTables.LEASES, consumer)
-                .map(ConsumerCommands::revoked)
+                .map(BuiltIn::revoked)
                 .ifPresent(
                         lease -> draft.put(OwnTables.LEASES, consumer, lease, draft.time() + BuiltIn.LEASE.toMillis()));
     }

@@ -33,6 +33,11 @@ public final class BuiltIn {
 
     private BuiltIn() {}
 
+    /** What stands for a lease that an operator has ended. */
+    public static long revoked(long lease) {
+        return -Math.abs(lease);
+    }
+
     /** Moves the log time, or continues a migration. Only the leader submits it. */
     @StoredAs("raft-tick")
     public record Tick() implements Command<Void> {}
@@ -101,6 +106,7 @@ public final class BuiltIn {
      * Deletes some events in any order, renews or releases the lease, and answers with further events; with null if the
      * lease is no longer held.
      *
+     * @param lease the {@link BuiltIn#revoked} form of a lease asks for the next one instead, like a {@link Claim}
      * @param after the number of the last event that the worker has got
      * @param limit the most events in the answer
      */
@@ -164,6 +170,9 @@ public final class BuiltIn {
 
         /** A worker begins the cause with this tag if an event holds up more than its own key. */
         public static final String HOLDS_UP = "[holds-up] ";
+
+        /** The beginning of the cause if it holds up the handover of its consumer. */
+        public static final String HOLDS_UP_HANDOVER = HOLDS_UP + "The handover";
 
         private static final int CAUSE_LENGTH = 300;
 

@@ -73,17 +73,15 @@ public final class CommandAdmission {
                         + group.queueTime().limit().toMillis() + " ms: send less at a time")));
     }
 
-    /** Counts a request, or refuses it by an exception; the result ends the counting. */
-    public Runnable admit(int size) {
-        return admit(size, () -> false);
-    }
-
     /** Whether a command is small, and urgent in the eyes of the state machine. Asking that decodes it. */
     public boolean mayGoFirst(Bytes payload) {
         return payload.length() <= urgentBytes && isExempt.test(payload);
     }
 
-    /** Like {@link #admit(int)} for a command without a ticket yet, which may use the reserve if it may go first. */
+    /**
+     * Counts a command without a ticket yet, or refuses it by an exception. It may use the reserve if it may go first.
+     * The result ends the counting.
+     */
     public Runnable admitCommand(Bytes payload) {
         return admit(EntryBatch.ENTRY_OVERHEAD + payload.length(), () -> mayGoFirst(payload));
     }
@@ -102,7 +100,7 @@ public final class CommandAdmission {
         return () -> counted.release(size);
     }
 
-    /** Like {@link #admit(int)} for a command of another process, whose wait begins now. */
+    /** Like {@link #admitCommand} for a command of another process, whose wait begins now. */
     public Runnable admit(@Nullable Ticket ticket, Bytes payload) {
         Runnable release = count(ticket, payload);
         Runnable endWait = beginWait(payload);
