@@ -157,7 +157,8 @@ public interface StateMachine<C, Q, R> extends Codecs<C, Q, R> {
      * <p>Such a command is admitted although others are refused because of the setting {@code max-queue-time}. If it
      * has at most 256 bytes, its own wait never causes such refusals, it may use the reserve of a full queue, and it
      * passes the commands that wait on a follower for the link to the leader. With a {@link #leaderExecution}, that
-     * limit is 256 KiB, and it also passes those that the leader has not executed yet. It still waits for those before it in the log.
+     * limit is 256 KiB, and it also passes those that the leader has not executed yet. It still waits for those before
+     * it in the log.
      *
      * <p>The method is called on any member and on any thread, so it should look only at the command. It must not
      * block. An exception counts as false, which is also the default.

@@ -58,8 +58,9 @@ final class RemoteCalls<C, Q, R> {
 
     Mono<R> submit(C command) {
         Attachment<C> first = attachment.get();
-        Mono<R> once = Submission.of((submission, outcome) ->
-                new Command(outcome, admitted(commandCodec, command, admissionOf(outcome)), command, first, submission).start());
+        Mono<R> once = Submission.of((submission, outcome) -> new Command(
+                        outcome, admitted(commandCodec, command, admissionOf(outcome)), command, first, submission)
+                .start());
         return first.versions().isKnownInForce(command)
                 ? once
                 : first.versions().before(command, once, () -> {

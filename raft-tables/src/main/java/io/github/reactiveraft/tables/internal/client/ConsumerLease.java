@@ -114,7 +114,10 @@ final class ConsumerLease {
     }
 
     Mono<Void> run(EffectContext context, Mono<Void> effect, Runnable onSuccess) {
-        return run(new EffectAttempt(worker.calls, context, EventQueues.ANY_KEY, lease -> Mono.empty()), effect, onSuccess);
+        return run(
+                new EffectAttempt(worker.calls, context, EventQueues.ANY_KEY, lease -> Mono.empty()),
+                effect,
+                onSuccess);
     }
 
     /**

@@ -57,8 +57,8 @@ public final class ConsumerWorker<E> implements Supplier<Mono<Void>> {
 
     static final String BARRIER_CAUSE = BuiltIn.Failed.HOLDS_UP
             + "All later events wait, because its empty ordering key is a barrier: see emptyKeyIsOrdinary()";
-    private static final String HANDOVER_CAUSE = BuiltIn.Failed.HOLDS_UP_HANDOVER
-            + " of its consumer waits until this effect returns, or its process ends";
+    private static final String HANDOVER_CAUSE =
+            BuiltIn.Failed.HOLDS_UP_HANDOVER + " of its consumer waits until this effect returns, or its process ends";
     private static final Duration LONGEST_GRACE = Duration.ofDays(365);
 
     /** As many as in a claim, whose answer has fitted the limits of the cluster. */
@@ -220,7 +220,9 @@ public final class ConsumerWorker<E> implements Supplier<Mono<Void>> {
         Mono<BuiltIn.Backlog> claimable = readOwn(new BuiltIn.GetBacklog(consumer.name()))
                 .flatMap(backlog -> backlog.waiting() == 0
                         ? awaitEvent(backlog).map(emitted -> backlog)
-                        : backlog.leased() && toSucceed() == null ? pause(POLL).then(Mono.empty()) : Mono.just(backlog));
+                        : backlog.leased() && toSucceed() == null
+                                ? pause(POLL).then(Mono.empty())
+                                : Mono.just(backlog));
         return Mono.firstWithSignal(stopping().then(Mono.empty()), claimable)
                 .flatMap(this::claim)
                 .onErrorResume(
@@ -345,8 +347,11 @@ public final class ConsumerWorker<E> implements Supplier<Mono<Void>> {
         Mono<Void> ended = UserCodeGuard.from(Flux.defer(() -> SubscriberHooks.withheldFrom(effect.apply(delivery)))
                         .contextWrite(context -> context.put(EffectContext.class, own)))
                 .then();
-        EffectAttempt attempt =
-                new EffectAttempt(calls, own, Objects.requireNonNullElse(task.key(), EventQueues.ANY_KEY), heldUp -> tellRunning(heldUp, task, HANDOVER_CAUSE));
+        EffectAttempt attempt = new EffectAttempt(
+                calls,
+                own,
+                Objects.requireNonNullElse(task.key(), EventQueues.ANY_KEY),
+                heldUp -> tellRunning(heldUp, task, HANDOVER_CAUSE));
         return Mono.firstWithSignal(lease.run(attempt, Mono.firstWithSignal(lostErrors.next(), ended), onSuccess), slow)
                 .doOnError(failure -> LOG.warn(
                         "consumer={} id={} the effect has failed, and will be tried again",

@@ -68,7 +68,8 @@ final class ConsumerCommands {
             unlistIf(
                     consumer,
                     failed -> failed.cause().startsWith(BuiltIn.Failed.HOLDS_UP_HANDOVER)
-                            || tx.get(outbox.get(), FailedWork.eventNumber(failed)).isEmpty(),
+                            || tx.get(outbox.get(), FailedWork.eventNumber(failed))
+                                    .isEmpty(),
                     tx);
         }
         List<BuiltIn.Waiting> events = eventsAfter(0, BATCH_EVENTS, outbox.get(), tx);

@@ -86,7 +86,9 @@ public final class CommandAdmission {
         return admit(EntryBatch.ENTRY_OVERHEAD + payload.length(), () -> mayGoFirst(payload));
     }
 
-    /** Likewise for the opening of a session. It may use the reserve, because an urgent command may be waiting for it. */
+    /**
+     * Likewise for the opening of a session. It may use the reserve, because an urgent command may be waiting for it.
+     */
     public Runnable admitOpening(int size) {
         return admit(size, () -> true);
     }

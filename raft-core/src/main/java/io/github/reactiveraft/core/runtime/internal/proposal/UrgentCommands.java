@@ -15,7 +15,9 @@ public final class UrgentCommands {
     /** The largest command that can be urgent, in bytes. */
     public static final int SMALL_BYTES = 256;
 
-    /** For a state machine whose leader executes its commands. It is enough for the largest acknowledgement of a worker. */
+    /**
+     * For a state machine whose leader executes its commands. It is enough for the largest acknowledgement of a worker.
+     */
     public static final int EXECUTED_BYTES = 256 << 10;
 
     /** Bounded by the admission of commands. */
