@@ -150,12 +150,17 @@ public interface RaftAdmin {
     /**
      * Rids the files of one member of all data that was removed or overwritten before the subscription. The member
      * continues its log in a new file, lets a {@link BlockingStateMachine#eraseRemoved store} drop such data, takes two
-     * snapshots, and deletes all older files. It serves meanwhile. This can take as long as rewriting the whole state,
-     * and has no timeout. It goes on if the subscriber cancels, and may be repeated at any time.
+     * snapshots, and deletes all older files. Then it drops the changes that it keeps for watches: a watcher that has
+     * not taken them within 5 seconds gets {@link RaftException.Compacted}. The member serves meanwhile. This can take
+     * as long as rewriting the whole state, and has no timeout. It goes on if the subscriber cancels, and may be
+     * repeated at any time.
      *
      * <p>Call it for each member, and for the leader first, because the leader may send its files to the others. The
      * admin of a node accepts only that node's own name. Backups and the memory of processes stay as they are, and
      * deleted blocks stay on the device until the file system reuses them.
+     *
+     * <p>On hosts, call it for each member of the catalog afterwards. That covers what a host has of replicas that have
+     * left it; see {@link Erasure#hostGroups}.
      *
      * @return the result, once the deletions are on disk; it names what could not be deleted. Or
      *     {@link RaftException.Unavailable} if the member or its leader cannot be reached; or

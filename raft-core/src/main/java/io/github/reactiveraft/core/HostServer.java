@@ -337,7 +337,7 @@ public final class HostServer {
         CatalogMachine machine = new CatalogMachine(transport::placement);
         AtomicBoolean isStarted = new AtomicBoolean();
         NodeSetup ofCatalog = setup.node.copy();
-        ofCatalog.host = new CatalogGuard(machine, parts);
+        ofCatalog.host = new CatalogGuard(machine, parts, transport);
         return new RaftServer<>(machine, parts.catalogSettings(), ofCatalog)
                 .transport(transport)
                 .storage(storage.catalogLog())

@@ -1,33 +1,42 @@
 package io.github.reactiveraft.cli.cluster;
 
 import io.github.reactiveraft.api.Erasure;
-import io.github.reactiveraft.api.MemberStatus;
-import io.github.reactiveraft.api.NodeId;
-import io.github.reactiveraft.api.RaftAdmin;
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftException;
-import io.github.reactiveraft.api.RaftStatus;
-import io.github.reactiveraft.api.Role;
+import io.github.reactiveraft.api.host.GroupStatus;
+import io.github.reactiveraft.api.host.HostAdmin;
+import io.github.reactiveraft.api.host.internal.ClusterErasure;
+import io.github.reactiveraft.api.host.internal.ClusterErasure.Scope;
+import io.github.reactiveraft.cli.connection.ClusterReport;
 import io.github.reactiveraft.cli.connection.ConnectedCommand;
+import io.github.reactiveraft.cli.connection.Hosts;
 import io.github.reactiveraft.cli.report.ExitCodes;
 import io.github.reactiveraft.transport.rsocket.internal.PrintableText;
-import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.function.ToIntFunction;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 
 @Command(
         name = "erase",
-        description = "Rids the files of all members of data that was removed or overwritten before,"
+        description = "Rids all members and hosts of data that was removed or overwritten before,"
                 + " and says what may still hold copies.")
 public final class EraseCommand extends ConnectedCommand {
 
-    /** How often a group is erased at most while its leader or its members keep changing. */
-    private static final int MAX_ROUNDS = 3;
+    private final Map<String, RaftClient<?, ?, ?>> clients = new ConcurrentHashMap<>();
 
-    private final List<Result> failed = new ArrayList<>();
+    /** Of the groups that have answered, from before any of them has erased. */
+    private final Map<String, ClusterReport.Group> reports = new LinkedHashMap<>();
+
+    private final SortedSet<String> failed = new TreeSet<>();
+
+    /** Why the hosts cannot be asked. */
+    private RaftException.@Nullable Denied denied;
 
     /** @param problems why the member has not erased everything, and what to do */
     private record Result(
@@ -37,115 +46,138 @@ public final class EraseCommand extends ConnectedCommand {
             @Nullable Long index,
             List<String> problems) {}
 
-    /** The members with the leader first, and the leader's term. */
-    private record Lineup(List<NodeId> members, long term) {}
-
     @Override
     protected int run() {
         int exitCode = isGroupGiven()
-                ? eraseEach(namedGroups(), name -> connected(name, ANY_BYTES, client -> erase(name, client)))
-                : withAllGroups(hosts -> eraseEach(
+                ? onHosts(this::eraseNamed, this::hasNoHostsToAsk).orElseGet(this::eraseMembers)
+                : withAllGroups(hosts -> erase(
+                        hosts,
                         List.copyOf(hosts.placement().groups().keySet()),
-                        name -> erase(name, hosts.client().group(name, ANY_BYTES))));
+                        hosts.hasCatalog() ? Scope.CLUSTER : Scope.MEMBERS));
         if (exitCode != ExitCodes.DONE) {
-            List<String> members =
-                    failed.stream().map(Result::member).distinct().sorted().toList();
-            String where = members.isEmpty() ? "everywhere" : "on " + String.join(", ", members);
+            String where = failed.isEmpty() ? "everywhere" : "on " + String.join(", ", failed);
             tell("Removed data is not erased " + where + ": remove the causes above, and repeat this command");
         }
         return exitCode;
     }
 
-    private List<String> namedGroups() {
-        List<String> shards = shardsOfGroup();
-        return shards.isEmpty() ? List.of(group()) : shards;
+    private boolean hasNoHostsToAsk(RaftException failure) {
+        denied = failure instanceof RaftException.Denied refusal ? refusal : null;
+        return denied != null || isOfSingleNodes(failure);
     }
 
-    private int eraseEach(List<String> groups, ToIntFunction<String> work) {
-        int exitCode = withEach(groups, work);
+    private int eraseMembers() {
+        int exitCode = connected(ANY_BYTES, client -> erase(group -> client, List.of(group()), Scope.MEMBERS));
+        if (denied == null) {
+            return exitCode;
+        }
+        report(denied, "Hosts that a replica has left cannot be asked. " + denied.getMessage());
+        return ExitCodes.DENIED;
+    }
+
+    private int eraseNamed(Hosts hosts) {
+        List<String> shards = hosts.placement().groups().values().stream()
+                .map(GroupStatus::spec)
+                .filter(spec -> spec.name().equals(group()) && spec.shards() > 1)
+                .limit(1)
+                .flatMap(spec -> spec.groupNames().stream())
+                .toList();
+        if (!shards.isEmpty()) {
+            return erase(hosts, shards, Scope.HOSTS);
+        }
+        return connected(ANY_BYTES, client -> {
+            await(client.admin().members());
+            String name = nameOf(clusterIdOf(client), hosts);
+            clients.put(name, client);
+            return erase(hosts, List.of(name), Scope.HOSTS);
+        });
+    }
+
+    /** The hosts know the main group by its own name. */
+    private String nameOf(@Nullable String clusterId, Hosts hosts) {
+        return hosts.placement().groups().values().stream()
+                .filter(group -> group.clusterId()
+                        .filter(id -> id.toString().equals(clusterId))
+                        .isPresent())
+                .map(group -> group.id().name())
+                .findFirst()
+                .orElse(group());
+    }
+
+    private int erase(Hosts hosts, List<String> groups, Scope scope) {
+        clients.put(HostAdmin.CATALOG_GROUP, hosts.members());
+        return erase(
+                group -> clients.computeIfAbsent(group, name -> hosts.client().group(name, ANY_BYTES)), groups, scope);
+    }
+
+    private int erase(Function<String, RaftClient<?, ?, ?>> clientOf, List<String> groups, Scope scope) {
+        int exitCode = withEach(groups, group -> {
+            RaftClient<?, ?, ?> client = clientOf.apply(group);
+            reports.put(
+                    group,
+                    reportOf(client, await(ClusterErasure.members(client.admin())))
+                            .groups()
+                            .get(0));
+            return ExitCodes.DONE;
+        });
+        for (ClusterErasure.Step step : ClusterErasure.of(
+                        group -> clientOf.apply(group).admin(), List.copyOf(reports.keySet()), scope)
+                .toIterable()) {
+            exitCode = Math.max(exitCode, print(step));
+        }
         RemainingCopy.OUTSIDE.forEach(this::print);
         return exitCode;
     }
 
-    /**
-     * A leader sends its files to members that are behind. So it erases first, and all erase again if another member
-     * has led meanwhile.
-     */
-    private int erase(String group, RaftClient<?, ?, ?> client) {
-        RaftAdmin admin = client.admin();
-        List<MemberStatus> members = statuses(admin);
-        for (int round = 1; round <= MAX_ROUNDS; round++) {
-            Lineup before = lineup(members);
-            List<Erasure> done = new ArrayList<>();
-            int exitCode = ExitCodes.DONE;
-            for (MemberStatus member : members) {
-                exitCode = Math.max(exitCode, erase(group, admin, member, done));
-            }
-            members = statuses(admin);
-            if (exitCode != ExitCodes.DONE
-                    || (before.term() > 0 && lineup(members).equals(before))) {
-                RemainingCopy.inState(
-                                group, done, reportOf(client, members).groups().get(0))
-                        .forEach(this::print);
-                return exitCode;
-            }
-            tell(group + ": the leader or the members have changed meanwhile");
+    /** Returns the exit code that this step causes. */
+    private int print(ClusterErasure.Step step) {
+        if (step instanceof ClusterErasure.Begun begun) {
+            tell(label(begun.group()) + begun.member() + " is erasing");
+        } else if (step instanceof ClusterErasure.Answered answer) {
+            return print(answer);
+        } else if (step instanceof ClusterErasure.Repeated repeated) {
+            tell(label(repeated.group()) + "the leader or the members have changed meanwhile");
+        } else if (step instanceof ClusterErasure.Aborted aborted) {
+            report(aborted.failure(), label(aborted.group()) + aborted.failure().getMessage());
+            return exitCode(aborted.failure());
+        } else if (step instanceof ClusterErasure.Ended ended && !isOfHosts(ended.group())) {
+            RemainingCopy.inState(ended.group(), ended.erasures(), reports.get(ended.group()))
+                    .forEach(this::print);
         }
-        throw refused("The leader or the members keep changing: wait until that has ended");
+        return ExitCodes.DONE;
     }
 
-    /** The leader comes first. */
-    private static List<MemberStatus> statuses(RaftAdmin admin) {
-        // Only a leader answers the first question, so this waits for one.
-        return await(admin.members().then(admin.memberStatuses())).stream()
-                .sorted(Comparator.comparingLong(EraseCommand::ledTerm)
-                        .reversed()
-                        .thenComparing(MemberStatus::node))
-                .toList();
-    }
-
-    /** 0 unless it leads. */
-    private static long ledTerm(MemberStatus member) {
-        return member.status()
-                .filter(status -> status.role() == Role.LEADER)
-                .map(RaftStatus::term)
-                .orElse(0L);
-    }
-
-    private static Lineup lineup(List<MemberStatus> members) {
-        return new Lineup(members.stream().map(MemberStatus::node).toList(), ledTerm(members.get(0)));
-    }
-
-    private int erase(String group, RaftAdmin admin, MemberStatus member, List<Erasure> done) {
-        if (!member.isReachable()) {
-            print(group, member, null, List.of("It does not answer: start it, or remove it and delete its directory"));
-            return ExitCodes.NO_ANSWER;
-        }
-        tell(group + ": " + member.node() + " is erasing");
-        try {
-            Erasure erasure = await(admin.erase(member.node()));
-            done.add(erasure);
-            print(group, member, erasure.index(), erasure.leftovers());
-            return erasure.isComplete() ? ExitCodes.DONE : ExitCodes.REFUSED;
-        } catch (RaftException.Denied denied) {
-            throw denied;
-        } catch (RaftException failure) {
-            print(group, member, null, List.of(String.valueOf(failure.getMessage())));
-            return exitCode(failure);
-        }
-    }
-
-    private void print(String group, MemberStatus member, @Nullable Long index, List<String> problems) {
-        List<String> all = new ArrayList<>(problems);
-        if (!problems.isEmpty() && ledTerm(member) > 0) {
-            all.add("It leads, so it may send its files to members that have erased theirs");
-        }
-        Result result = new Result(group, member.node().value(), all.isEmpty(), index, all);
-        if (!result.erased()) {
-            failed.add(result);
-        }
+    private int print(ClusterErasure.Answered answer) {
+        Erasure erasure = answer.erasure();
+        String member = answer.member().value();
+        Result result = new Result(
+                answer.group(),
+                member,
+                !answer.hasFailed(),
+                erasure == null ? null : erasure.index(),
+                answer.problems());
         String outcome = result.erased() ? " has erased its files" : " has NOT erased everything. ";
-        print(result, PrintableText.of(group + ": " + member.node() + outcome + String.join(". ", all)));
+        String text = label(answer.group()) + member + outcome + String.join(". ", answer.problems());
+        if (result.erased() && isOfHosts(answer.group()) && !isJsonWanted()) {
+            // Standard output has one line for each member of a group, and for each failure.
+            tell(text);
+        } else {
+            print(result, PrintableText.of(text));
+        }
+        if (result.erased()) {
+            return ExitCodes.DONE;
+        }
+        failed.add(member);
+        RaftException failure = answer.failure();
+        return failure == null ? ExitCodes.REFUSED : exitCode(failure);
+    }
+
+    private boolean isOfHosts(String group) {
+        return group.equals(HostAdmin.CATALOG_GROUP) && !reports.containsKey(group);
+    }
+
+    private String label(String group) {
+        return isOfHosts(group) ? "Hosts: " : group + ": ";
     }
 
     private void print(RemainingCopy copy) {

@@ -1,10 +1,14 @@
 package io.github.reactiveraft.cli.cluster;
 
 import io.github.reactiveraft.api.Erasure;
+import io.github.reactiveraft.api.Role;
 import io.github.reactiveraft.cli.connection.ClusterReport;
+import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,7 +22,7 @@ record RemainingCopy(
 
     static final List<RemainingCopy> OUTSIDE = List.of(
             new RemainingCopy(null, "earlier backups, also scheduled ones", null, "you or their retention delete them"),
-            new RemainingCopy(null, "directories of former members", null, "you delete them"),
+            new RemainingCopy(null, "directories of former members", null, "you stop those members and delete them"),
             new RemainingCopy(
                     null,
                     "deleted blocks on the devices",
@@ -29,8 +33,10 @@ record RemainingCopy(
      * What the replicated state keeps beside the rows. New snapshots and backups have all of it.
      *
      * @param erasures of the members, in the order in which they have ended
+     * @param report from before the erasure, because the new snapshots may have what the state has dropped since; null
+     *     if there is none
      */
-    static List<RemainingCopy> inState(String group, List<Erasure> erasures, ClusterReport.Group report) {
+    static List<RemainingCopy> inState(String group, List<Erasure> erasures, ClusterReport.@Nullable Group report) {
         List<RemainingCopy> copies = new ArrayList<>();
         if (!erasures.isEmpty()) {
             // The first member's snapshot is the oldest, so it may have results that the others have dropped since.
@@ -43,9 +49,13 @@ record RemainingCopy(
                             "their clients send further commands, or the sessions time out by "
                                     + end.plusSeconds(1).truncatedTo(ChronoUnit.SECONDS))));
         }
-        if (report.runsService()) {
+        if (report != null && report.runsService()) {
             copies.addAll(ofService(group, report));
-        } else if (report.replicas().stream().noneMatch(ClusterReport.Replica::current)) {
+        }
+        // Only the leader's figures are sure to cover all commands that were acknowledged.
+        if (report == null
+                || report.replicas().stream()
+                        .noneMatch(replica -> replica.current() && replica.role() == Role.LEADER)) {
             copies.add(new RemainingCopy(
                     group, "keys, timers, failed work and events, if this is a service", null, "they are done"));
         }
@@ -54,20 +64,21 @@ record RemainingCopy(
 
     private static List<RemainingCopy> ofService(String group, ClusterReport.Group report) {
         List<RemainingCopy> copies = new ArrayList<>();
-        long keyBytes = report.figures().getOrDefault("bytes idempotency keys", 0L);
-        if (keyBytes > 0) {
-            copies.add(new RemainingCopy(
-                    group,
-                    "results under idempotency keys",
-                    ClusterReport.size(keyBytes),
-                    "the retention of keys ends, by default after 24 hours"));
-        }
+        copies.addAll(ofKeys(group, report.figuresOf("copies")));
         report.figuresOf("backlog").forEach((consumer, count) -> {
             if (count > 0) {
                 copies.add(new RemainingCopy(
                         group, "events that wait for " + consumer, count.toString(), "they are consumed"));
             }
         });
+        long leftCount = report.figures().getOrDefault("copies left-events", 0L);
+        if (leftCount > 0) {
+            copies.add(new RemainingCopy(
+                    group,
+                    "events that wait for a consumer of another release",
+                    Long.toString(leftCount),
+                    "that release consumes them, or you drop the consumer as 'raft service' says"));
+        }
         long timerBytes = report.figures().getOrDefault("bytes timers", 0L);
         if (timerBytes > 0) {
             copies.add(new RemainingCopy(
@@ -84,6 +95,33 @@ record RemainingCopy(
         if (failedCount > 0) {
             copies.add(new RemainingCopy(
                     group, "failed work", Long.toString(failedCount), "you retry or discard it with 'raft failed'"));
+        }
+        return copies;
+    }
+
+    private static List<RemainingCopy> ofKeys(String group, Map<String, Long> figures) {
+        List<RemainingCopy> copies = new ArrayList<>();
+        String retention = Duration.ofMillis(figures.getOrDefault("key-millis", 0L))
+                .toString()
+                .substring("PT".length())
+                .toLowerCase(Locale.ROOT);
+        long keyBytes = figures.getOrDefault("key-bytes", 0L);
+        if (keyBytes > 0) {
+            copies.add(new RemainingCopy(
+                    group,
+                    "results under idempotency keys",
+                    ClusterReport.size(keyBytes),
+                    "their retention of " + retention + " ends"));
+        }
+        long pinnedBytes = figures.getOrDefault("pinned-key-bytes", 0L);
+        if (pinnedBytes > 0) {
+            copies.add(new RemainingCopy(
+                    group,
+                    "results under the keys of a consumer's events",
+                    ClusterReport.size(pinnedBytes),
+                    retention + " after this group knows that the event and all earlier ones are finished. Of another"
+                            + " group's events, it learns that only from a command for a much later one, so those"
+                            + " results may stay for ever"));
         }
         return copies;
     }

@@ -291,7 +291,7 @@ public abstract class ConnectedCommand extends ReportingCommand {
     }
 
     /** A seed of another cluster refuses too, and must not make the main group of hosts pass for all of them. */
-    private boolean isOfSingleNodes(RaftException failure) {
+    protected final boolean isOfSingleNodes(RaftException failure) {
         return failure instanceof RaftException.Rejected
                 && !(failure instanceof RaftException.Denied)
                 && !FailureReason.OTHER_CLUSTER_NAME.isReasonOf(failure);

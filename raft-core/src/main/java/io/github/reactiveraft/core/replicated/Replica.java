@@ -3,7 +3,6 @@ package io.github.reactiveraft.core.replicated;
 import io.github.reactiveraft.api.BlockingStateMachine;
 import io.github.reactiveraft.api.ClusterIdentity;
 import io.github.reactiveraft.api.Codec;
-import io.github.reactiveraft.api.Erasure;
 import io.github.reactiveraft.api.ForwardingStateMachine;
 import io.github.reactiveraft.api.LeaderExecution;
 import io.github.reactiveraft.api.StateMachine;
@@ -394,16 +393,17 @@ public final class Replica<C, R> {
         return sessions.replyBytes();
     }
 
-    /** Returns a copy that says how many sessions keep results, and when the last of them times out. */
-    public Erasure addStoredResults(Erasure erasure) {
+    /** How many sessions keep results, and when the last of them times out. */
+    public record StoredResults(int sessionCount, Instant expireAt) {}
+
+    public StoredResults storedResults() {
         LongSummaryStatistics heard = sessions.oldestFirst().stream()
                 .filter(session -> session.replies().byteCount() > 0)
                 .mapToLong(Session::lastHeard)
                 .summaryStatistics();
         return heard.getCount() == 0
-                ? erasure
-                : erasure.withStoredResults(
-                        (int) heard.getCount(), Instant.ofEpochMilli(heard.getMax() + sessions.timeout()));
+                ? new StoredResults(0, Instant.EPOCH)
+                : new StoredResults((int) heard.getCount(), Instant.ofEpochMilli(heard.getMax() + sessions.timeout()));
     }
 
     /** See {@link StateMachine#figures}. */

@@ -3,7 +3,6 @@ package io.github.reactiveraft.core.replicated;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.reactiveraft.api.Change;
-import io.github.reactiveraft.api.Erasure;
 import io.github.reactiveraft.api.model.Ticket;
 import io.github.reactiveraft.core.replicated.Applied.Kind;
 import java.time.Instant;
@@ -90,10 +89,7 @@ class ReplicaTest {
         log.now += 100;
         log.open();
 
-        Erasure erasure = log.replica.addStoredResults(Erasure.of(1, List.of()));
-
-        assertThat(erasure.sessionsWithResults()).isEqualTo(2);
-        assertThat(erasure.resultsExpireAt()).contains(end);
+        assertThat(log.replica.storedResults()).isEqualTo(new Replica.StoredResults(2, end));
     }
 
     @Test

@@ -118,7 +118,8 @@ public final class SimGroup {
             public void onRestored(SnapshotMeta snapshot) {
                 long count = observer.onRestored(node, snapshot);
                 List<Object> own = appliedBy(node);
-                while (own.size() < count) {
+                // The commands of the catalog are not recorded.
+                while (comparison != null && own.size() < count) {
                     own.add(applied.get(own.size()));
                 }
                 Optional.ofNullable(replicas.get(node)).ifPresent(replica -> replica.onRestored(snapshot.index()));

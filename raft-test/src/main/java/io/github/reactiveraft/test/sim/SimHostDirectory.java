@@ -25,6 +25,7 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
 import java.util.stream.Stream;
@@ -178,6 +179,16 @@ public final class SimHostDirectory {
         @Override
         public List<Disk> replicaDirectories() {
             return groups.values().stream().<Disk>map(SimDisk::disk).toList();
+        }
+
+        @Override
+        public List<GroupDirectory> groupDirectories() {
+            return Stream.concat(
+                            groups.keySet().stream()
+                                    .map(id -> new GroupDirectory("groups/" + id, Optional.of(id), id.name())),
+                            imports.keySet().stream()
+                                    .map(name -> new GroupDirectory("import/" + name, Optional.empty(), name)))
+                    .toList();
         }
 
         @Override

@@ -1,5 +1,6 @@
 package io.github.reactiveraft.core.host.internal;
 
+import io.github.reactiveraft.api.Erasure;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.core.host.internal.catalog.CatalogCopy;
 import io.github.reactiveraft.core.host.internal.catalog.CatalogMachine;
@@ -9,8 +10,16 @@ import java.util.Optional;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
 
-/** Keeps the catalog from losing replicas: when a host is removed from its members, and in a forced recovery. */
-public record CatalogGuard(CatalogMachine machine, HostParts parts) implements GroupHost {
+/**
+ * The host as the catalog's group sees it. It keeps the catalog from losing replicas, when a host is removed from its
+ * members and in a forced recovery. It also extends the catalog's erasure to the host.
+ */
+public record CatalogGuard(CatalogMachine machine, HostParts parts, CatalogTransport transport) implements GroupHost {
+
+    @Override
+    public Mono<Erasure> completeErasure(Erasure ofGroup) {
+        return Mono.defer(() -> transport.running().erase(ofGroup));
+    }
 
     /** The copy has only committed changes, and can have those that a damaged log has lost. */
     @Override

@@ -49,7 +49,7 @@ public final class CatalogTransport implements RaftTransport {
         return running().describe(name);
     }
 
-    private HostRuntime running() {
+    HostRuntime running() {
         HostRuntime running = host;
         if (running == null) {
             throw new RaftException.Unavailable("This host is starting: try again in a moment");

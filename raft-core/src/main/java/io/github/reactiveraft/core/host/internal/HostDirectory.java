@@ -19,12 +19,15 @@ import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +37,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class HostDirectory implements JournalStorage {
     private static final String DELETED = ".deleted";
+    private static final String OF_FILE_SYSTEM = "lost+found";
     private static final StorageSettings SEGMENTS = new StorageSettings(8 << 20);
     private static final int JOURNAL_BYTES = 8 << 20;
 
@@ -96,6 +100,40 @@ public final class HostDirectory implements JournalStorage {
         return found;
     }
 
+    @Override
+    public List<GroupDirectory> groupDirectories() throws IOException {
+        List<GroupDirectory> found = new ArrayList<>();
+        for (Disk directory : replicaDirectories()) {
+            Path path = Path.of(directory.locate(""));
+            String name = String.valueOf(path.getFileName());
+            Optional<GroupId> id = GroupId.tryParse(name.replaceFirst(Pattern.quote(DELETED) + "$", ""))
+                    .filter(any -> groups.equals(path.getParent()));
+            if (!name.equals(OF_FILE_SYSTEM) && !isEmpty(path)) {
+                String group =
+                        ownerOf(directory).or(() -> id.map(GroupId::name)).orElse("");
+                found.add(new GroupDirectory(path.toString(), id, group));
+            }
+        }
+        catalogCopy().forceDirectory("");
+        return found;
+    }
+
+    private static boolean isEmpty(Path directory) throws IOException {
+        try (Stream<Path> all = Files.list(directory)) {
+            return all.findAny().isEmpty();
+        } catch (NoSuchFileException deleted) {
+            return true;
+        }
+    }
+
+    private static Optional<String> ownerOf(Disk directory) {
+        try {
+            return Optional.of(IdentityFile.read(directory).owner().group());
+        } catch (IOException | StorageException unreadable) {
+            return Optional.empty();
+        }
+    }
+
     private LogStorage logIn(Path directory, @Nullable JournalAccess access) {
         return new FileLogStorage(
                 new SystemDisk(directory, background), SegmentSizes.of(SEGMENTS.segmentBytes(), true), access, records);
@@ -120,17 +158,12 @@ public final class HostDirectory implements JournalStorage {
         return found;
     }
 
-    /** A directory that an operator has set aside under another name must not be taken for that of a deleted group. */
+    /**
+     * A directory that an operator has set aside under another name must not be taken for that of a deleted group. If
+     * its owner cannot be read, the start of the replica reports that.
+     */
     private boolean isRenamed(Path directory, GroupId id) {
-        try {
-            return !IdentityFile.read(new SystemDisk(directory, background))
-                    .owner()
-                    .group()
-                    .equals(id.name());
-        } catch (IOException | StorageException unreadable) {
-            // The start of the replica reports that.
-            return false;
-        }
+        return !ownerOf(new SystemDisk(directory, background)).orElse(id.name()).equals(id.name());
     }
 
     @Override

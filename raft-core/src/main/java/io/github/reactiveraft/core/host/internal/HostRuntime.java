@@ -1,6 +1,7 @@
 package io.github.reactiveraft.core.host.internal;
 
 import io.github.reactiveraft.api.Codecs;
+import io.github.reactiveraft.api.Erasure;
 import io.github.reactiveraft.api.Health;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftClient;
@@ -236,6 +237,11 @@ public final class HostRuntime implements RaftHost {
                                 parts.levels().limitsPreferences()),
                         name)
                 .encode();
+    }
+
+    /** On the host's loop. */
+    Mono<Erasure> erase(Erasure ofCatalog) {
+        return new HostErasure(parts, loop, replicas.slots(), machine::catalog).complete(ofCatalog);
     }
 
     Mono<RaftResponse> answer(NodeId host, HeartbeatCodec.Request request) {

@@ -48,7 +48,7 @@ final class JournalCleanup {
         BooleanSupplier doAllServe =
                 () -> isCurrent && slots.stream().allMatch(slot -> slot.serves() || !catalog.hasHad(slot.id));
         boolean allServe = doAllServe.getAsBoolean();
-        if (loop.tick() >= dueAt || (allServe && !didAllServe)) {
+        if (journal.takeWishForCleanup() || loop.tick() >= dueAt || (allServe && !didAllServe)) {
             dueAt = loop.tick() + parts.ticks(PAUSE_TIMEOUTS);
             didAllServe = allServe;
             Runnable cleanup = journal.cleanup(doAllServe);

@@ -100,6 +100,11 @@ final class Replicas {
         return running;
     }
 
+    /** A live view of all replicas, also those that do not run. */
+    Collection<ReplicaSlot> slots() {
+        return slots.values();
+    }
+
     /** By the text of the group's id; from any thread. */
     @Nullable
     HostedReplica routed(String group) {

@@ -8,6 +8,7 @@ import io.github.reactiveraft.tables.internal.schema.TableDefinition;
 import io.github.reactiveraft.tables.internal.store.SortedRows;
 import io.github.reactiveraft.tables.internal.store.StoredRow;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 
 /** Makes the parts of the ids of deliveries, which consumers use as idempotency keys. */
 final class DeliveryKeys {
@@ -56,6 +57,11 @@ final class DeliveryKeys {
                     ByteBuffer.allocate(Long.BYTES).putLong(draft.index()).array();
             draft.put(OwnTables.PINNED_KEYS, TableDefinition.opaqueRow(rowKeyOf(consumer), offset, SortedRows.NEVER));
         }
+    }
+
+    static boolean isRowOfSource(byte[] rowKey) {
+        byte[] start = rowKeyOf("");
+        return rowKey.length >= start.length && Arrays.equals(rowKey, 0, start.length, start, 0, start.length);
     }
 
     /** All other keys of that table begin with a hash. */

@@ -175,6 +175,12 @@ record KeptKeys(Draft draft) {
                         .hasNext();
     }
 
+    /** Whether a key is pinned. The other rows of that table are about sources, have no outcomes, and stay for ever. */
+    static boolean hasPinned(ServiceState state) {
+        return state.data(OwnTables.PINNED_KEYS.name()).select(KeyRange.ALL).stream()
+                .anyMatch(row -> row.key().length > HASH_BYTES && !DeliveryKeys.isRowOfSource(row.key()));
+    }
+
     /** A worker has acknowledged events. */
     void unpinAcknowledged(String consumer) {
         String source = pinned().size() == 0 ? "" : DeliveryKeys.sourceOf(draft.state, consumer);

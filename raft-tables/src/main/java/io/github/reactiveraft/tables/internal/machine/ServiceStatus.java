@@ -127,6 +127,7 @@ record ServiceStatus(ServiceState state, int version, Supplier<String> whyComman
                 Stream.of(OwnTables.KEYS, OwnTables.OUTCOMES, OwnTables.PINNED_KEYS, OwnTables.DELIVERED)
                         .mapToLong(this::bytes)
                         .sum());
+        figures.putAll(copies());
         slow.ifPresent(run ->
                 figures.putAll(Map.of("slow " + run.name(), run.duration().toMillis(), "slow-at", run.logTime())));
         long retiredFields = schema.retired().stream()
@@ -142,6 +143,25 @@ record ServiceStatus(ServiceState state, int version, Supplier<String> whyComman
             figures.put("holds-upgrade", 1L);
         }
         return figures;
+    }
+
+    /** What an erasure has to name, and the other figures do not tell. */
+    private Map<String, Long> copies() {
+        Map<String, Long> copies = new TreeMap<>();
+        copies.put("copies key-bytes", bytes(OwnTables.KEYS) + bytes(OwnTables.OUTCOMES));
+        copies.put("copies key-millis", state.binding().keyRetentionMillis());
+        copies.put(
+                "copies pinned-key-bytes",
+                bytes(OwnTables.DELIVERED) + (KeptKeys.hasPinned(state) ? bytes(OwnTables.PINNED_KEYS) : 0));
+        copies.put(
+                "copies left-events",
+                state.binding().schema().stored().keySet().stream()
+                        .filter(element -> element.startsWith("consumer ")
+                                && state.binding().isLeftOver(element))
+                        .flatMap(element -> Schema.tableOf(element).stream())
+                        .mapToLong(table -> state.data(table).size())
+                        .sum());
+        return copies;
     }
 
     private long bytes(Table<?, ?> table) {

@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 
 /** The kinds of runs that a seed can stand for. The first two choose among the others by the seed. */
 public enum SeedKind {
-    /** All kinds in turn: of seven seeds, two are dense, one has hosts, and four are {@link #sparse}. */
+    /** All kinds in turn: of seven seeds, two are dense, one has hosts, and four are {@link #sparse} or erase. */
     ALL,
     /** The five dense kinds in turn. */
     DENSE,
@@ -33,6 +33,8 @@ public enum SeedKind {
     LIMITS,
     /** Many groups on hosts, with faults and an operator. */
     HOSTS,
+    /** An operator erases removed rows on hosts, with faults. */
+    ERASURES,
     DENSE_NODES,
     DENSE_SERVICE,
     DENSE_SHARDS,
@@ -67,6 +69,7 @@ public enum SeedKind {
         return switch (Math.floorMod(seed, TURN)) {
             case 0 -> HOSTS;
             case 2, 5 -> DENSE.of(seed);
+            case 6 -> Math.floorMod(seed, 3) == 0 && sparse(seed) == FAULTS ? ERASURES : sparse(seed);
             default -> sparse(seed);
         };
     }
@@ -113,6 +116,11 @@ public enum SeedKind {
             case HOSTS -> {
                 HostChaosRun run = new HostChaosRun(seed, reproduction);
                 distort(run.cluster(), HostChaosRun.FAULTS, first);
+                yield run.run();
+            }
+            case ERASURES -> {
+                ErasureRun run = new ErasureRun(seed, reproduction);
+                distort(run.cluster(), ErasureRun.FAULTS, first);
                 yield run.run();
             }
             case MISTAKES -> withMistakes(seed, reproduction, first);

@@ -21,6 +21,9 @@ final class PlanText {
             case HOSTS ->
                 List.of("Seed " + seed + ": groups on hosts, with an operator, and these faults: "
                         + ChaosPlan.of(seed).faults() + ".");
+            case ERASURES ->
+                List.of("Seed " + seed + ": erasures on hosts whose groups move, with these faults: "
+                        + ChaosPlan.of(seed).faults() + ".");
             default -> of(kind, ChaosPlan.of(seed));
         };
     }

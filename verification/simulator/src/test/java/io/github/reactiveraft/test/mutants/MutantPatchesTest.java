@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class MutantPatchesTest {
 
-    private static final Pattern NAME = Pattern.compile("\\d{2,3}-[a-z0-9-]+");
+    private static final Pattern NAME = Pattern.compile("\\d{2,4}-[a-z0-9-]+");
 
     @TempDir
     Path directory;

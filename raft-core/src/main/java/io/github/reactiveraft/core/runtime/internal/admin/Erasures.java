@@ -16,6 +16,7 @@ import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.group.GroupStorage;
 import io.github.reactiveraft.core.runtime.internal.loop.DrainLoop;
 import io.github.reactiveraft.core.runtime.internal.state.SnapshotRequests;
+import io.github.reactiveraft.core.runtime.internal.watch.WatchRegistry;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -30,21 +31,25 @@ import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 
 /**
- * Erases removed data from this member's files, one erasure at a time. Callers that arrive during one share the next,
- * because more may have been removed since it began. See {@code docs/internals/storage.md}.
+ * Erases removed data from this member's files and watches, one erasure at a time. Callers that arrive during one share
+ * the next, because more may have been removed since it began. See {@code docs/internals/storage.md}.
  */
 public final class Erasures {
 
     private static final Logger LOG = LoggerFactory.getLogger(Erasures.class);
 
-    /** In election timeouts: the longest wait for the leader, or for old files. A host needs 10 for a journal. */
+    /** In election timeouts: the longest wait for the leader, or for old files. */
     private static final int WAIT_TIMEOUTS = 30;
+
+    /** The longest wait for watchers to take the changes that are about to be dropped. */
+    private static final Duration WATCHER_WAIT = Duration.ofSeconds(5);
 
     private final GroupContext group;
     private final GroupStorage storage;
     private final SnapshotRequests snapshots;
     private final StateMachine<?, ?, ?> machine;
     private final Replica<?, ?> replica;
+    private final WatchRegistry<?> watches;
     private final Mono<?> emptyEntry;
     private final Mono<Void> caughtUp;
     private final Duration longestWait;
@@ -62,6 +67,7 @@ public final class Erasures {
             SnapshotRequests snapshots,
             StateMachine<?, ?, ?> machine,
             Replica<?, ?> replica,
+            WatchRegistry<?> watches,
             Mono<?> emptyEntry,
             Mono<Void> caughtUp) {
         this.group = snapshots.group();
@@ -69,6 +75,7 @@ public final class Erasures {
         this.snapshots = snapshots;
         this.machine = machine;
         this.replica = replica;
+        this.watches = watches;
         this.emptyEntry = emptyEntry;
         this.caughtUp = caughtUp;
         this.longestWait = group.timing().electionTimeoutMax().multipliedBy(WAIT_TIMEOUTS);
@@ -118,22 +125,43 @@ public final class Erasures {
                 .next()
                 .publishOn(group.loop())
                 .doOnNext(firstIndex -> snapshots.taker().dropUpTo(firstIndex.orElseThrow() - 1))
-                .flatMap(moved -> replaceFiles(steps, openCount()));
+                .flatMap(moved -> replaceFiles(steps, openCount()))
+                .publishOn(group.loop())
+                .flatMap(this::dropChanges)
+                .flatMap(group.host()::completeErasure);
     }
 
     /** The second snapshot lets everything before the first go by the usual rules, and leaves the usual two. */
     private Mono<Erasure> replaceFiles(ErasableLog.Steps steps, long openCount) {
         return eraseStore(openCount)
-                .flatMap(ofStore -> newSnapshot()
-                        .zipWhen(first -> newSnapshot())
-                        .delayUntil(both -> requireSameStore(openCount))
-                        .flatMap(both -> sweep(steps, both.getT1().index())
-                                .map(left -> Erasure.of(
-                                        both.getT2().index(),
-                                        Stream.of(ofStore, left.passing(), left.lasting())
-                                                .flatMap(List::stream)
-                                                .toList()))))
-                .flatMap(done -> look(() -> replica.addStoredResults(done)));
+                .flatMap(ofStore -> newEntry()
+                        // Before the snapshots, which keep the results that sessions drop later.
+                        .then(look(replica::storedResults))
+                        .flatMap(results -> snapshots
+                                .ofPresentState()
+                                .zipWhen(first -> newEntry().then(snapshots.ofPresentState()))
+                                .delayUntil(both -> requireSameStore(openCount))
+                                .flatMap(both -> sweep(steps, both.getT1().index())
+                                        .map(left -> result(both.getT2(), ofStore, left, results)))));
+    }
+
+    private static Erasure result(
+            SnapshotMeta newest, List<String> ofStore, ErasableLog.Leftovers files, Replica.StoredResults results) {
+        List<String> leftovers = Stream.of(ofStore, files.passing(), files.lasting())
+                .flatMap(List::stream)
+                .toList();
+        return Erasure.of(newest.index(), leftovers).withStoredResults(results.sessionCount(), results.expireAt());
+    }
+
+    /** The index is fixed, so further commands do not prolong the wait. */
+    private Mono<Erasure> dropChanges(Erasure erasure) {
+        return Mono.delay(group.timing().heartbeat(), group.loop())
+                .repeat()
+                .startWith(0L)
+                .takeWhile(look -> watches.isAwaitedUpTo(erasure.index()))
+                .take(WATCHER_WAIT, group.loop())
+                .then(Mono.fromRunnable(() -> watches.dropUpTo(erasure.index())))
+                .thenReturn(erasure.withDroppedChanges());
     }
 
     private long openCount() {
@@ -175,11 +203,11 @@ public final class Erasures {
     }
 
     /**
-     * An idle cluster may have a snapshot of its last index already, so this needs a new entry. That entry also ends
+     * An idle cluster may have a snapshot of its last index already, so each snapshot needs a new entry. That also ends
      * the sessions that have timed out, which drops their results.
      */
-    private Mono<SnapshotMeta> newSnapshot() {
-        return withLeader(emptyEntry.then(caughtUp)).then(snapshots.ofPresentState());
+    private Mono<Void> newEntry() {
+        return withLeader(emptyEntry.then(caughtUp));
     }
 
     /** The leader's files may have what this store has just dropped. Catching up waits for their restore. */

@@ -1,5 +1,6 @@
 package io.github.reactiveraft.core.runtime.internal.group;
 
+import io.github.reactiveraft.api.Erasure;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.spi.NodeTime;
 import io.github.reactiveraft.core.runtime.internal.leadership.LeaderPolicy;
@@ -106,6 +107,14 @@ public interface GroupHost {
      */
     default Mono<Void> completeRecoveredState(Scheduler loop) {
         return Mono.empty();
+    }
+
+    /**
+     * The last step of an erasure, on the group's loop, for which the catalog's group erases what its host has outside
+     * of the replicas. Emits the result with what that has found.
+     */
+    default Mono<Erasure> completeErasure(Erasure ofGroup) {
+        return Mono.just(ofGroup);
     }
 
     /** The highest feature level that all hosts allow, also those without a replica of this group. */

@@ -98,6 +98,7 @@ final class StateParts<C, Q, R> {
                 snapshotRequests,
                 machine,
                 replica,
+                watches,
                 frontend.emptyEntry(),
                 frontend.reads().caughtUp());
         executions = new ExecutionStage<>(

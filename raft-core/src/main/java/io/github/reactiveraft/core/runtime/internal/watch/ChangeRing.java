@@ -166,6 +166,13 @@ public final class ChangeRing<R> {
         }
     }
 
+    /** Drops the changes up to an index, also those of the newest command. */
+    void dropUpTo(long index) {
+        while (firstPlace < endPlace() && at(firstPlace).index() <= index) {
+            dropOldest();
+        }
+    }
+
     private void trim() {
         while (bytes > maxBytes && at(firstPlace).index() < at(endPlace() - 1).index()) {
             dropOldest();

@@ -127,6 +127,12 @@ final class TopicCursor<R> {
         return next;
     }
 
+    /** Whether the ring has changes up to this index that the watcher has yet to get. */
+    boolean awaitsUpTo(long upTo) {
+        TopicIndex.Entry next = isOpen() ? next() : null;
+        return next != null && next.position().index() <= upTo;
+    }
+
     /** The watcher of a range learns which of its changes is the last one of an entry. */
     private Change<R> marked(Change<R> change) {
         TopicIndex.Entry following = range == null ? null : next();

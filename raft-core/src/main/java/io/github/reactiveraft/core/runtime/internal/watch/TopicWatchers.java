@@ -147,6 +147,16 @@ final class TopicWatchers<R> {
         bytesSinceBookmark %= bytesEach;
     }
 
+    /** Whether the ring has changes up to this index that a watcher has yet to get. */
+    boolean awaitUpTo(long upTo) {
+        return all.stream().anyMatch(cursor -> cursor.awaitsUpTo(upTo));
+    }
+
+    /** Tells all remote watchers how far they have got, so that they can continue elsewhere without those changes. */
+    void bookmarkAll() {
+        remote.keySet().forEach(TopicCursor::bookmark);
+    }
+
     /** The ring has jumped over changes, whose topics nobody knows here. */
     void jumped() {
         forgetDropped();

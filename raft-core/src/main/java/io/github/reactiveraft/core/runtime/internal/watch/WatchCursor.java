@@ -81,6 +81,11 @@ final class WatchCursor<R> {
         return place < ring.endPlace();
     }
 
+    /** Whether the ring has changes up to this index that the watcher has yet to get. */
+    boolean awaitsUpTo(long index) {
+        return Math.max(place, ring.placeOf(from)) < ring.placeOf(index + 1);
+    }
+
     /** Whether changes were dropped that the watcher should have got. */
     boolean hasMissedChanges() {
         return place < ring.firstPlace() && from < ring.availableFrom();

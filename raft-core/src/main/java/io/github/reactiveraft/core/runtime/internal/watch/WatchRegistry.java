@@ -252,6 +252,18 @@ public final class WatchRegistry<R> {
         limit(ring.maxBytes());
     }
 
+    /** Whether a watcher has yet to get a kept change up to this index; on the loop only. */
+    public boolean isAwaitedUpTo(long index) {
+        return cursors.stream().anyMatch(cursor -> cursor.awaitsUpTo(index)) || topics.awaitUpTo(index);
+    }
+
+    /** Drops the changes up to an index, and ends the watches that have yet to get one of them. On the loop only. */
+    public void dropUpTo(long index) {
+        topics.bookmarkAll();
+        ring.dropUpTo(index);
+        limit(ring.maxBytes());
+    }
+
     /** The size of the kept changes; from any thread. */
     public long keptBytes() {
         return keptBytes;

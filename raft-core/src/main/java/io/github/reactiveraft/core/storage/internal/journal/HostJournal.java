@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
@@ -45,6 +46,7 @@ public final class HostJournal {
     private final OldJournals old;
     private final List<JournalWriter> writers = new CopyOnWriteArrayList<>();
     private final AtomicLong nextCreation;
+    private final AtomicBoolean isCleanupAwaited = new AtomicBoolean();
 
     /** The name of the file that is being created, or empty. */
     private volatile String creating = "";
@@ -168,6 +170,16 @@ public final class HostJournal {
     /** Whether a {@link #cleanup} may find something to delete. */
     public boolean hasOldFiles() {
         return old.mayExist() || writers.stream().anyMatch(JournalWriter::isRetired);
+    }
+
+    /** An erasure waits for the next cleanup. */
+    void awaitCleanup() {
+        isCleanupAwaited.set(true);
+    }
+
+    /** Whether an erasure has waited for a cleanup since the last call. */
+    public boolean takeWishForCleanup() {
+        return isCleanupAwaited.getAndSet(false);
     }
 
     /** As of the last cleanup. */

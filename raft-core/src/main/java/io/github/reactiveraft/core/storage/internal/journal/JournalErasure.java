@@ -8,7 +8,9 @@ import java.nio.file.DirectoryIteratorException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The part of a replica's erasure that lies outside its directory. The host deletes the journals. All calls block. */
+/**
+ * The part of an erasure that lies outside the replicas' directories. The host deletes the journals. All calls block.
+ */
 public final class JournalErasure {
 
     private final HostJournal journal;
@@ -28,14 +30,15 @@ public final class JournalErasure {
 
     /** Describes the journals from before {@link #retire} that are still there. The others are durably gone. */
     public List<String> remaining() throws IOException {
-        if (earlier.isEmpty()) {
-            return List.of();
-        }
         Disk disk = storage.journalDirectory();
         List<String> names = disk.list("");
+        // Also for a journal that was deleted before the erasure, which a power cut could bring back.
         disk.forceDirectory("");
-        return earlier.stream()
-                .filter(names::contains)
+        List<String> kept = earlier.stream().filter(names::contains).toList();
+        if (!kept.isEmpty()) {
+            journal.awaitCleanup();
+        }
+        return kept.stream()
                 .map(name -> disk.locate(name)
                         + " is kept for a replica that may need it: see 'raft diagnose', and erase again later")
                 .toList();

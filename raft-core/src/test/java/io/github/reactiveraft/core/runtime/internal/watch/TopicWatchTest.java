@@ -192,6 +192,16 @@ class TopicWatchTest extends WatchFixture {
     }
 
     @Test
+    void erasureLeavesABookmarkFromWhichAWatchCanResume() {
+        List<TopicEvent<Long>> events = remote("1");
+        emit(200);
+
+        watches.dropUpTo(1);
+
+        assertThat(events.get(events.size() - 1).position().nextIndex()).isEqualTo(ring.availableFrom());
+    }
+
+    @Test
     void bookmarksComeAtTheStartAndByTimeIfThereIsNews() {
         List<TopicEvent<Long>> events = remote("1");
         emit(200);

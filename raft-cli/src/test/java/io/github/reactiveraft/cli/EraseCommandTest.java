@@ -1,0 +1,100 @@
+package io.github.reactiveraft.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.reactiveraft.api.ForwardingStateMachine;
+import io.github.reactiveraft.tables.Command;
+import io.github.reactiveraft.tables.Service;
+import io.github.reactiveraft.tables.ServiceClient;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.reactivestreams.Publisher;
+
+/** What {@code raft erase} says of the copies that it leaves on hosts. */
+@Tag("slow")
+class EraseCommandTest extends HostFixture {
+
+    /** The id of the first event of another group. */
+    private static final String DELIVERY = "mailer-1000000000000000001-5-1";
+
+    record Say(String text) implements Command<String> {}
+
+    private final Service parrot = Service.named("parrot")
+            .idempotencyKeyRetention(Duration.ofHours(2))
+            .command(Say.class, (say, tx) -> say.text())
+            .build();
+
+    /** Looks like a service whose failed work is discarded just after a snapshot. */
+    private static final class Discarding extends ForwardingStateMachine<String, String, String> {
+
+        private volatile long failedCount = 1;
+
+        Discarding() {
+            super(new Echo());
+        }
+
+        @Override
+        public Publisher<ByteBuffer> snapshot() {
+            failedCount = 0;
+            return super.snapshot();
+        }
+
+        @Override
+        public Map<String, Long> figures() {
+            return Map.of("failed", failedCount, "bytes timers", 0L);
+        }
+    }
+
+    @BeforeEach
+    void create() {
+        electionTimeout = ABOVE_ANY_PAUSE;
+        moreKinds = server -> server.kind("parrot", parrot::machineFor).kind("discarding", group -> new Discarding());
+        bootstrap(1);
+    }
+
+    @Test
+    void eachKindOfKeyIsListedWithItsOwnEnd() {
+        raft("groups create a --kind parrot --replicas 1").done();
+        ServiceClient client = parrot.client(first(), "a");
+
+        client.submit(new Say("hello"), DELIVERY).block(LIMIT);
+        assertThat(raft("erase").done())
+                .contains("the keys of a consumer's events", "until 2h after", "may stay for ever")
+                .doesNotContain("under idempotency keys");
+
+        client.submit(new Say("hello"), "request-1").block(LIMIT);
+        assertThat(raft("erase").done()).contains("under idempotency keys", "until their retention of 2h ends");
+    }
+
+    @Test
+    void copyThatTheStateDropsDuringTheErasureIsListed() {
+        raft("groups create a --kind discarding --replicas 1").done();
+
+        assertThat(raft("erase").done()).contains("failed work (1)");
+        assertThat(raft("erase").done()).doesNotContain("failed work");
+    }
+
+    @Test
+    void directoryOfADeletedGroupIsNamed() throws IOException {
+        raft("groups create gone --kind echo --replicas 1").done();
+        raft("groups create stays --kind echo --replicas 1").done();
+        write("gone", "secret");
+        Path aside = Files.createDirectories(root.resolve("h1/groups/aside"));
+        Files.copy(replica(1, "gone").resolve("identity"), aside.resolve("identity"));
+        raft("groups delete gone --yes").done();
+        Files.createDirectories(root.resolve("h1/groups/empty"));
+
+        Run whole = raft("erase");
+
+        whole.failed(1);
+        assertThat(whole.out()).contains("h1 has NOT erased", aside.toString()).doesNotContain("empty");
+        raft("erase --group stays").done();
+    }
+}
