@@ -2,7 +2,7 @@ package io.github.reactiveraft.spring;
 
 import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.api.Role;
-import io.github.reactiveraft.api.internal.CloseHooks;
+import io.github.reactiveraft.api.session.CloseHooks;
 import io.github.reactiveraft.tables.ServiceClient;
 import java.time.Duration;
 import java.util.ArrayList;

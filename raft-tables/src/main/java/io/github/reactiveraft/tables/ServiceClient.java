@@ -185,9 +185,10 @@ public final class ServiceClient {
     }
 
     /**
-     * Stops the workers that {@link #consume} has started on this client, so that the next ones repeat nothing that has
-     * succeeded. They begin no further effect, acknowledge the running ones that end well, and hand their consumers
-     * over. Wait for this before you close anything that the effects use.
+     * Stops the workers that {@link #consume} has started on this client, or on another one that was made of the same
+     * {@link RaftClient}, so that the next ones repeat nothing that has succeeded. They begin no further effect,
+     * acknowledge the running ones that end well, and hand their consumers over. Wait for this before you close
+     * anything that the effects use.
      *
      * <pre>{@code
      * shop.stopWorkers(Duration.ofSeconds(20)).then(node.close()).block();

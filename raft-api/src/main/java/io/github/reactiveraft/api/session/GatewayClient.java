@@ -9,7 +9,6 @@ import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.ReadMode;
 import io.github.reactiveraft.api.WatchPosition;
-import io.github.reactiveraft.api.internal.CloseHooks;
 import io.github.reactiveraft.api.internal.FailureReason;
 import io.github.reactiveraft.api.internal.Limit;
 import io.github.reactiveraft.api.internal.Tuning;

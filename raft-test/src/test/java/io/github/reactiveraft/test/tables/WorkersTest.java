@@ -100,6 +100,52 @@ class WorkersTest {
     }
 
     @Test
+    void stopAlsoReachesTheWorkersOfAnotherServiceClientOfTheSameClient() {
+        site.orderFor("ann");
+        var raft = site.cluster.backgroundClient("w1");
+        ServiceClient.of(raft, site.cluster.scheduler())
+                .consume(PAYMENTS, 8, delivery -> pay(delivery, 2_000))
+                .subscribe();
+        site.advance(1_000);
+        work("w2", delivery -> pay(delivery, 0));
+
+        site.cluster
+                .drive(ServiceClient.of(raft, site.cluster.scheduler())
+                        .stopWorkers(GRACE)
+                        .then(raft.close()))
+                .block();
+        site.orderFor("bob");
+        site.advance(15_000);
+
+        assertThat(begun).containsExactly(1, 2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void commandOfAnEffectWaitsWhileMembersShedLoad(boolean hasKey) {
+        Payouts shedding = start(spec -> spec.maxQueueTime(Duration.ofMillis(500)));
+        shedding.orderFor("ann");
+        ServiceClient worker =
+                ServiceClient.of(shedding.cluster.leader().raft().orElseThrow(), shedding.cluster.scheduler());
+        worker.consume(PAYMENTS, 8, delivery -> {
+                    begun.add(delivery.event().number());
+                    Payouts.Book book = new Payouts.Book(delivery.event().number());
+                    return shedding.after(2_000)
+                            .then(hasKey ? worker.submit(book, delivery.id()) : worker.submit(book))
+                            .doOnSuccess(booked -> paid.add(book.number()));
+                })
+                .subscribe();
+        shedding.advance(500);
+
+        shedding.order("bob", 5_000).subscribe();
+        shedding.advance(15_000);
+        shedding.cluster.close();
+
+        assertThat(begun).containsExactly(1, 2);
+        assertThat(paid).containsExactly(1, 2);
+    }
+
+    @Test
     void effectThatEndsAfterTheGraceIsNotAcknowledged() {
         site.orderFor("ann");
         ServiceClient leaving = work("w1", delivery -> hangOnce(delivery, 7));

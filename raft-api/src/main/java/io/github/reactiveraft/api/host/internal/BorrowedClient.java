@@ -10,7 +10,7 @@ import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.ReadMode;
 import io.github.reactiveraft.api.WatchPosition;
-import io.github.reactiveraft.api.internal.CloseHooks;
+import io.github.reactiveraft.api.session.CloseHooks;
 import io.github.reactiveraft.api.session.CommandWindow;
 import io.github.reactiveraft.api.session.NamedCodec;
 import io.github.reactiveraft.api.session.PayloadCodec;

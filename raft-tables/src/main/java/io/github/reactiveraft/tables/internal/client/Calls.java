@@ -20,7 +20,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
@@ -42,9 +41,6 @@ public final class Calls {
 
     /** Null unless keys hold across several shards. */
     final @Nullable KeyTargets targets;
-
-    /** Those that are running or handing over. */
-    final List<ConsumerWorker<?>> workers = new CopyOnWriteArrayList<>();
 
     final RunningEffects runningEffects;
 
@@ -109,13 +105,29 @@ public final class Calls {
         JsonType type = Signature.of(command.getClass()).result();
         AtomicReference<Mono<R>> withKey = new AtomicReference<>();
         EffectContext ofThread = EffectThreads.ofThisThread();
-        return busy.command(command, send(message, new AtomicReference<>(raft.submit(message))))
+        Mono<ServiceMessage> sent = busy.command(command, send(message, new AtomicReference<>(raft.submit(message))));
+        return sent.onErrorResume(
+                        FailureReason.LONG_WAIT::isReasonOf, shed -> waitIfOfEffect(sent, shed, key, ofThread))
                 .<R>handle((outcome, sink) -> emitResult(outcome, type, sink))
                 .onErrorResume(failure -> key == null
                                 && failure instanceof Refusal refusal
                                 && refusal.reason(Refusal.QuotaExceeded.class).isPresent()
                         ? withReserve(command, refusal, withKey, ofThread)
                         : Mono.error(typed(failure)));
+    }
+
+    /**
+     * Sends the command of an effect again until members admit it. Otherwise the whole effect would be repeated, with
+     * what it has done outside. The worker's concurrency bounds this load.
+     */
+    private Mono<ServiceMessage> waitIfOfEffect(
+            Mono<ServiceMessage> sent, Throwable shed, @Nullable String key, @Nullable EffectContext ofThread) {
+        return Mono.deferContextual(context -> context.hasKey(EffectContext.class)
+                        || ofThread != null
+                        || (key != null && runningEffects.find(key) != null)
+                ? sent.delaySubscription(PAUSE, timers)
+                        .retryWhen(Retry.indefinitely().filter(FailureReason.LONG_WAIT::isReasonOf))
+                : Mono.error(shed));
     }
 
     /**

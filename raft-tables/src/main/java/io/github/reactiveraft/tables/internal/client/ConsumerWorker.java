@@ -127,11 +127,11 @@ public final class ConsumerWorker<E> implements Supplier<Mono<Void>> {
      */
     public Mono<Void> run() {
         return Mono.create(sink -> {
-            calls.workers.add(this);
+            calls.runningEffects.workers.add(this);
             Disposable hook = Objects.requireNonNullElse(calls.raft.delayCloseFor(this), Disposables.disposed());
             finished.asMono().subscribe(null, null, () -> {
                 hook.dispose();
-                calls.workers.remove(this);
+                calls.runningEffects.workers.remove(this);
             });
             Mono<Void> work = track(lostErrors.noticedDuring(work()));
             AtomicBoolean isCancelled = new AtomicBoolean();
@@ -145,6 +145,11 @@ public final class ConsumerWorker<E> implements Supplier<Mono<Void>> {
                     .contextWrite(Context.of(sink.contextView()).put(ConsumerWorker.class, true))
                     .subscribe(null, sink::error, sink::success);
         });
+    }
+
+    /** Whether it uses the same node or client, through whichever {@code ServiceClient}. */
+    boolean worksThrough(Calls other) {
+        return calls.raft.equals(other.raft);
     }
 
     /** Begins to stop at once. The result completes when it has handed over, or soon after the grace. */

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -25,6 +26,10 @@ public final class RunningEffects {
 
     private final Map<Long, List<EffectContext>> byEventNumber = new ConcurrentHashMap<>();
     final EffectThreads threads = new EffectThreads();
+
+    /** Those that are running or handing over. */
+    final List<ConsumerWorker<?>> workers = new CopyOnWriteArrayList<>();
+
     private volatile boolean hasWarned;
 
     /** Sets how many blocking calls the real process runs at a time. */

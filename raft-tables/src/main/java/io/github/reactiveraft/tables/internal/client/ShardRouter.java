@@ -2,7 +2,7 @@ package io.github.reactiveraft.tables.internal.client;
 
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.ReadMode;
-import io.github.reactiveraft.api.internal.CloseHooks;
+import io.github.reactiveraft.api.session.CloseHooks;
 import io.github.reactiveraft.tables.Command;
 import io.github.reactiveraft.tables.Delivery;
 import io.github.reactiveraft.tables.DurableConsumer;
@@ -123,7 +123,8 @@ public final class ShardRouter {
     }
 
     private Stream<ConsumerWorker<?>> workers() {
-        return shards.stream().flatMap(shard -> shard.workers.stream());
+        return shards.stream()
+                .flatMap(shard -> shard.runningEffects.workers.stream().filter(worker -> worker.worksThrough(shard)));
     }
 
     public <R> Mono<R> submit(Command<R> command, @Nullable String key) {

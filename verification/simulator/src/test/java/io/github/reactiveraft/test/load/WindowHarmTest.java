@@ -41,17 +41,14 @@ class WindowHarmTest {
             spec -> spec.handOverWhenSlow(false),
             spec -> spec.handOverWhenSlow(false).fixedWindows());
 
-    /** Small requests cost most if they can overtake each other, because a follower then rejects some. */
-    private static final Consumer<ClusterSpec> REORDERING = spec -> spec.network(NetworkModel.reliable());
-
     /**
      * The size of a leader's requests adapts too. It never shrinks if the timeouts are so long that nothing is late.
      */
     private static final HarmCheck REQUEST_SIZES = new HarmCheck(
             "windows and request sizes",
-            WINDOWS.on().andThen(REORDERING),
+            WINDOWS.on().andThen(WindowHarmTest::reorder),
             WINDOWS.off()
-                    .andThen(REORDERING)
+                    .andThen(WindowHarmTest::reorder)
                     .andThen(spec -> spec.settings(settings ->
                             settings.timing(Duration.ofMillis(100), Duration.ofSeconds(2), Duration.ofSeconds(3)))));
 
@@ -180,5 +177,10 @@ class WindowHarmTest {
         public Mono<Void> restore(Flux<ByteBuffer> chunks) {
             return chunks.then();
         }
+    }
+
+    /** Small requests cost most if they can overtake each other, because a follower then rejects some. */
+    private static void reorder(ClusterSpec spec) {
+        spec.network(NetworkModel.reliable());
     }
 }

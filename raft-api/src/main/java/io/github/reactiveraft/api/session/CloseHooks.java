@@ -1,4 +1,4 @@
-package io.github.reactiveraft.api.internal;
+package io.github.reactiveraft.api.session;
 
 import java.time.Duration;
 import java.util.ArrayList;
