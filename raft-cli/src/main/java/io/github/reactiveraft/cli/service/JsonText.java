@@ -30,8 +30,13 @@ public record JsonText(String text) {
     /** The fields of an object, in their order. */
     public Map<String, JsonText> fields() {
         Map<String, JsonText> fields = new LinkedHashMap<>();
-        forEachPart(JsonToken.START_OBJECT, "an object, as in {\"name\": 1}", fields::put);
+        forEachField(fields::put);
         return fields;
+    }
+
+    /** Passes on the fields of an object in their order, also those whose name is repeated. */
+    public void forEachField(BiConsumer<String, JsonText> action) {
+        forEachPart(JsonToken.START_OBJECT, "an object, as in {\"name\": 1}", action);
     }
 
     public JsonText field(String name) {

@@ -4,17 +4,21 @@ import io.github.reactiveraft.cli.service.JsonText;
 import io.github.reactiveraft.tables.internal.json.InvalidValueException;
 import io.github.reactiveraft.tables.internal.json.StoredTypes;
 import java.time.DateTimeException;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.io.JsonStringEncoder;
 
 /**
- * Turns the cells of a CSV file into JSON, by the types of their columns. It only settles what a cell means; the
+ * Turns the cells of a file into JSON, by the types of their columns. It only settles what a cell means; the
  * service checks the value. Its methods throw {@link IllegalArgumentException}.
  */
 final class Cells {
@@ -24,6 +28,9 @@ final class Cells {
     private static final Set<String> TEXTS = Set.of("String", "char");
     private static final Set<String> TRUE = Set.of("true", "t", "yes", "y", "1");
     private static final Set<String> FALSE = Set.of("false", "f", "no", "n", "0");
+
+    /** PostgreSQL has its own spelling of these in JSON too. */
+    private static final Set<String> RESPELLED = Set.of("bytes", "Duration", "Period");
 
     private final StoredTypes types;
     private final Numbers numbers;
@@ -40,7 +47,12 @@ final class Cells {
                 options.apostrophes == null && isExported ? FileOptions.Apostrophes.remove : options.apostrophes;
     }
 
-    /** Null if the cell is empty, so that the field is missing. */
+    /** Whether an empty text is a value of the type. */
+    static boolean hasEmptyValue(String type) {
+        return type.equals("String") || type.equals("bytes") || type.equals("URI");
+    }
+
+    /** For a spreadsheet's cell. Null if it is empty, so that the field is missing. */
     @Nullable
     String toJson(Column column, String cell) {
         String type = column.type();
@@ -49,16 +61,71 @@ final class Cells {
             return cell.isEmpty() && !mayBeEmpty ? null : quoted(text(cell));
         }
         String stripped = stripped(cell);
-        if (stripped.isEmpty() && !(mayBeEmpty && (type.equals("bytes") || type.equals("URI")))) {
+        if (stripped.isEmpty() && !(mayBeEmpty && hasEmptyValue(type))) {
             return null;
         } else if (types.isStructured(type)) {
-            return checkedJson(stripped);
+            return structure(type, stripped);
         }
         // Only a URI can begin with an apostrophe of its own.
         boolean isGuarded = type.equals("URI") ? SpreadsheetText.isGuarded(stripped) : stripped.startsWith("'");
         String text = isGuarded ? stripped.substring(1) : stripped;
         // An export has written a guarded number, and no spreadsheet has changed it.
         return scalar(type, text, isGuarded && !text.contains(",") ? Numbers.EXPORTED : numbers);
+    }
+
+    /** For a database's cell, which is null for NULL. Null if the field is missing. */
+    @Nullable
+    String ofDatabase(Column column, @Nullable String cell) {
+        if (cell == null && column.isRequired()) {
+            throw new IllegalArgumentException(
+                    "the cell is NULL, but the field is required: make it an Optional, or give it a value with coalesce()");
+        }
+        return cell == null ? null : exactly(column.type(), cell);
+    }
+
+    private String exactly(String type, String cell) {
+        if (TEXTS.contains(type)) {
+            return quoted(cell);
+        } else if (types.isStructured(type)) {
+            return structure(type, stripped(cell));
+        } else if (type.equals("bytes") && !cell.isEmpty()) {
+            // PostgreSQL's other form of bytea may look like Base64.
+            return quoted(PostgresValues.byteaToBase64(cell));
+        }
+        return scalar(type, stripped(cell), numbers);
+    }
+
+    /** For a field of flat JSON. Null if it is missing. */
+    @Nullable
+    String ofJson(Column column, JsonText field) {
+        String json = field.text();
+        String type = column.type();
+        boolean isString = json.startsWith("\"");
+        if (json.equals("null")) {
+            return column.isRequired() ? ofDatabase(column, null) : null;
+        } else if (TEXTS.contains(type)) {
+            return isString ? json : quoted(json);
+        } else if (!isString && (WHOLE_NUMBERS.contains(type) || FRACTIONS.contains(type))) {
+            return json;
+        }
+        String cell = isString ? field.string() : json;
+        return cell.isEmpty() && hasEmptyValue(type) ? json : toJson(column, cell);
+    }
+
+    private String structure(String type, String cell) {
+        Optional<String> element = PostgresValues.elementOf(type);
+        if (element.isPresent() && PostgresValues.isArray(cell)) {
+            boolean isNested = PostgresValues.elementOf(element.get()).isPresent();
+            return PostgresValues.arrayToJson(cell, isNested, text -> exactly(element.get(), text));
+        }
+        return element.filter(RESPELLED::contains).isPresent() && cell.startsWith("[")
+                ? new JsonText(cell)
+                        .elements().stream()
+                                .map(each -> each.text().startsWith("\"")
+                                        ? scalar(element.get(), each.string(), numbers)
+                                        : each.text())
+                                .collect(Collectors.joining(",", "[", "]"))
+                : checkedJson(cell);
     }
 
     /** In milliseconds, rounded up. */
@@ -95,6 +162,10 @@ final class Cells {
                         + " is no boolean: write true or false, yes or no, or 1 or 0");
             }
             return String.valueOf(TRUE.contains(word));
+        } else if (type.equals("Duration") || type.equals("Period")) {
+            return quoted(PostgresValues.intervalToIso(text, type));
+        } else if (type.equals("bytes") && text.startsWith(PostgresValues.HEX_START)) {
+            return quoted(PostgresValues.byteaToBase64(text));
         }
         return quoted(Times.TYPES.contains(type) ? times.read(text, type) : text);
     }
@@ -131,7 +202,7 @@ final class Cells {
             new JsonText(text).fields();
         } else {
             throw new IllegalArgumentException(InvalidValueException.quoted(text)
-                    + " is no JSON: write a list as [\"a\",\"b\"], and a record or a map as {\"a\":1}");
+                    + " is no JSON: write a list as [\"a\",\"b\"], and a record or a map as {\"a\":1}; in PostgreSQL, cast it with to_json(column)");
         }
         return text;
     }

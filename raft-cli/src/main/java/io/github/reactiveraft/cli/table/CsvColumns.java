@@ -1,20 +1,36 @@
 package io.github.reactiveraft.cli.table;
 
+import io.github.reactiveraft.tables.internal.protocol.Import;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Which cell of a CSV file's rows fills each column of the table.
+ * Which cell of a file's rows fills each column of the table. The fields of flat JSON count as cells.
  *
  * @param positions lacks the columns that the file lacks
  * @param unnamed the positions of cells that must be empty, because the header has no name for them
  */
 record CsvColumns(Map<Column, Integer> positions, List<Integer> unnamed) {
+
+    /** Reads the cells of one row, and throws {@link IllegalArgumentException}. */
+    interface Row {
+
+        /** Null if the field is missing. */
+        @Nullable
+        String json(Column column, int position);
+
+        /** In milliseconds. */
+        long expiry(int position);
+    }
 
     static boolean isKnown(String header, TableShape table, FileOptions options) {
         return !table.named(header).isEmpty() || (!header.isBlank() && isAmong(header, options.columns.values()));
@@ -28,10 +44,16 @@ record CsvColumns(Map<Column, Integer> positions, List<Integer> unnamed) {
      * Throws {@link IllegalArgumentException} if the header does not fit the table.
      *
      * @param needsAll whether the file may not lack a column that has a default
+     * @param mayOmit whether the header may lack a column that an option names, as a line of JSON may
      */
-    static CsvColumns of(List<String> header, TableShape table, FileOptions options, boolean needsAll) {
+    static CsvColumns of(List<String> header, TableShape table, FileOptions options, boolean needsAll, boolean mayOmit) {
         Map<Column, Integer> positions = new LinkedHashMap<>();
-        options.columns.forEach((name, given) -> positions.put(only(name, table), positionOf(given, header)));
+        options.columns.forEach((name, given) -> {
+            Column column = only(name, table);
+            if (!mayOmit || isAmong(given, header)) {
+                positions.put(column, positionOf(given, header));
+            }
+        });
         Set<Column> assigned = Set.copyOf(positions.keySet());
         List<Integer> unnamed = new ArrayList<>();
         List<String> unknown = new ArrayList<>();
@@ -75,7 +97,7 @@ record CsvColumns(Map<Column, Integer> positions, List<Integer> unnamed) {
         } else if (needsAll && !missing.isEmpty()) {
             throw new IllegalArgumentException("--overwrite replaces whole rows, so they would lose "
                     + missing.stream().map(table::headerOf).toList()
-                    + ": edit an export, which has all columns, or add these with empty cells for their defaults");
+                    + ": edit an export, which has all columns, or add these with empty cells or null for their defaults");
         }
     }
 
@@ -97,6 +119,45 @@ record CsvColumns(Map<Column, Integer> positions, List<Integer> unnamed) {
                     + " after the =, but has '" + name + "'");
         }
         return found[0];
+    }
+
+    /** The row that the cells give, which may be a bad one. */
+    FileRow row(long line, TableShape table, Row cells) {
+        StringJoiner key = table.keys().isRecord() ? new StringJoiner(",", "{", "}") : new StringJoiner("");
+        StringJoiner value =
+                table.types().isRecord(table.valueType()) ? new StringJoiner(",", "{", "}") : new StringJoiner("");
+        Optional<Long> expiry = Optional.empty();
+        for (Map.Entry<Column, Integer> entry : positions.entrySet()) {
+            Column column = entry.getKey();
+            try {
+                if (column.part() == Column.Part.EXPIRY) {
+                    expiry = Optional.of(cells.expiry(entry.getValue()));
+                } else {
+                    add(column, cells.json(column, entry.getValue()), column.part() == Column.Part.KEY ? key : value);
+                }
+            } catch (IllegalArgumentException invalid) {
+                return FileRow.bad(line, column.path(), String.valueOf(invalid.getMessage()));
+            }
+        }
+        return FileRow.of(line, new Import.Row(key.toString(), value.toString(), expiry));
+    }
+
+    private static void add(Column column, @Nullable String json, StringJoiner object) {
+        if (json != null) {
+            object.add(column.field().isEmpty() ? json : '"' + column.field() + "\":" + json);
+        } else if (column.isRequired()) {
+            throw new IllegalArgumentException("the cell is empty");
+        }
+    }
+
+    /** What the header calls a field that the service names by its path. */
+    String nameOf(String path, List<String> header) {
+        return positions.entrySet().stream()
+                .filter(entry -> path.startsWith(entry.getKey().path()))
+                .max(Comparator.comparing(entry -> entry.getKey().path().length()))
+                .map(entry -> header.get(entry.getValue()).strip()
+                        + path.substring(entry.getKey().path().length()))
+                .orElse(path);
     }
 
     private static List<String> paths(List<Column> columns) {

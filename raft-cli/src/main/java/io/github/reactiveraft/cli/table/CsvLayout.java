@@ -1,28 +1,23 @@
 package io.github.reactiveraft.cli.table;
 
-import de.siegmar.fastcsv.reader.CsvParseException;
-import de.siegmar.fastcsv.reader.CsvReader;
-import de.siegmar.fastcsv.reader.CsvRecord;
-import de.siegmar.fastcsv.reader.CsvRecordHandler;
-import de.siegmar.fastcsv.reader.FieldMismatchStrategy;
-import java.io.Reader;
+import io.github.reactiveraft.tables.internal.json.InvalidValueException;
 import java.io.StringReader;
-import java.util.Iterator;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Where the header of a CSV file is, and what separates its cells.
  *
  * @param offset the number of characters before the header
  * @param line that of the header, from 1
+ * @param isInFile false if an option has named the columns, so that the first line is a row
  */
-record CsvLayout(int offset, int line, char separator, List<String> header) {
+record CsvLayout(int offset, int line, char separator, List<String> header, boolean isInFile) {
 
     private static final int SEARCHED_LINES = 50;
-    private static final int MAX_COLUMNS = 4_096;
     private static final Pattern LINE_END = Pattern.compile("\r\n?|\n");
 
     /**
@@ -31,8 +26,31 @@ record CsvLayout(int offset, int line, char separator, List<String> header) {
      * @throws IllegalArgumentException if none gives any, or if rows may be above the header
      */
     static CsvLayout find(String start, TableShape table, FileOptions options) {
+        String usual = options.format == RowFormat.text ? "\t" : ",;\t|";
         String separators =
-                options.separator == null ? ",;\t|" : String.valueOf(RowFormat.separatorOf(options.separator));
+                options.separator == null ? usual : String.valueOf(RowFormat.separatorOf(options.separator));
+        return options.header.isEmpty()
+                ? search(start, separators, table, options)
+                : new CsvLayout(0, 1, separatorFor(options.header.size(), start, separators), options.header, false);
+    }
+
+    /** The one that gives the first row so many cells. */
+    private static char separatorFor(int width, String start, String separators) {
+        int firstLineEnd = LINE_END.matcher(start).results().findFirst().map(MatchResult::start).orElse(start.length());
+        List<Character> fitting = separators
+                .chars()
+                .mapToObj(separator -> (char) separator)
+                .filter(separator -> cellsAt(start, 0, separator).size() == width)
+                .toList();
+        if (separators.length() > 1 && fitting.size() != 1 && !start.isEmpty() && width > 1) {
+            throw new IllegalArgumentException("--header has " + width + " names, but it is not clear that the row "
+                    + InvalidValueException.quoted(start.substring(0, firstLineEnd))
+                    + " has as many cells: name each column, and add --separator or --format text");
+        }
+        return fitting.isEmpty() ? separators.charAt(0) : fitting.get(0);
+    }
+
+    private static CsvLayout search(String start, String separators, TableShape table, FileOptions options) {
         List<Integer> offsets = Stream.concat(
                         Stream.of(0), LINE_END.matcher(start).results().map(MatchResult::end))
                 .limit(options.headerLine == null ? SEARCHED_LINES : Math.max(0, options.headerLine))
@@ -51,7 +69,7 @@ record CsvLayout(int offset, int line, char separator, List<String> header) {
                         .distinct()
                         .count();
                 if (count > bestCount) {
-                    best = new CsvLayout(offsets.get(line - 1), line, separator, cells);
+                    best = new CsvLayout(offsets.get(line - 1), line, separator, cells, true);
                     bestCount = count;
                 }
             }
@@ -60,7 +78,10 @@ record CsvLayout(int offset, int line, char separator, List<String> header) {
             throw new IllegalArgumentException(
                     "The file is read as CSV, but has no header with the columns of " + table.name() + ", which are "
                             + table.headers()
-                            + ": add that line, or match your own names with --column NAME=HEADER. For JSON Lines, add --format jsonl");
+                            + ": add that line, name the file's columns with --header, or match your own names with --column NAME=HEADER. "
+                            + (DialectCheck.hasNull(start) && !options.isOfDatabase()
+                                    ? "It has the cell \\N: for the text format of PostgreSQL's COPY, add --format text"
+                                    : "For JSON Lines, add --format jsonl"));
         }
         if (options.headerLine == null) {
             best.requireOnlyTitlesAbove(start, offsets, table);
@@ -83,39 +104,22 @@ record CsvLayout(int offset, int line, char separator, List<String> header) {
 
     private static List<String> cellsAt(String start, int offset, char separator) {
         try {
-            Iterator<CsvRecord> records = reader(new StringReader(start.substring(offset)), separator, true);
-            return records.hasNext() ? records.next().getFields() : List.of();
-        } catch (CsvParseException noHeader) {
+            List<@Nullable String> cells =
+                    new CsvRecords(new StringReader(start.substring(offset)), 1, separator, true, null).next();
+            return cells == null ? List.of() : Records.texts(cells);
+        } catch (IllegalArgumentException noHeader) {
             return List.of();
         }
     }
 
     /** Whether the cells have spaces around them that are no part of their texts, as after ", ". */
     boolean isPadded() {
-        return header.size() > 1
+        return isInFile && header.size() > 1
                 && header.stream().skip(1).filter(cell -> !cell.isBlank()).allMatch(cell -> !cell.equals(cell.strip()));
     }
 
-    /** The records from the header on, which throw {@link CsvParseException}. */
-    Iterator<CsvRecord> records(Reader fromHeader) {
-        return reader(fromHeader, separator, isPadded());
-    }
-
-    private static Iterator<CsvRecord> reader(Reader text, char separator, boolean allowsSpaces) {
-        CsvRecordHandler limits = CsvRecordHandler.builder()
-                .maxFields(MAX_COLUMNS)
-                .maxFieldSize(FileRow.MAX_CHARS)
-                .maxRecordSize(FileRow.MAX_CHARS)
-                .build();
-        return CsvReader.builder()
-                .fieldSeparator(separator)
-                .skipEmptyLines(false)
-                .extraFieldStrategy(FieldMismatchStrategy.IGNORE)
-                .missingFieldStrategy(FieldMismatchStrategy.IGNORE)
-                .allowUnclosedQuote(false)
-                .trimWhitespacesAroundQuotes(allowsSpaces)
-                .maxBufferSize(2 * FileRow.MAX_CHARS)
-                .build(limits, text)
-                .iterator();
+    /** Whether the file has come from an export for spreadsheets. */
+    boolean isExported() {
+        return header.contains(Column.EXPIRY.path());
     }
 }

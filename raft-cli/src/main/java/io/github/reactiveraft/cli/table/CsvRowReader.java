@@ -1,19 +1,14 @@
 package io.github.reactiveraft.cli.table;
 
-import de.siegmar.fastcsv.reader.CsvParseException;
-import de.siegmar.fastcsv.reader.CsvRecord;
-import io.github.reactiveraft.tables.internal.protocol.Import;
 import io.github.reactiveraft.tables.internal.store.SortedRows;
 import java.io.IOException;
-import java.util.Comparator;
-import java.util.Iterator;
+import java.io.Reader;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the rows of a CSV file with a header. */
+/** Reads the rows of a file with cells: CSV, or the text format of PostgreSQL's {@code COPY}. */
 final class CsvRowReader implements RowReader {
 
     private final TextInput input;
@@ -21,94 +16,79 @@ final class CsvRowReader implements RowReader {
     private final CsvLayout layout;
     private final CsvColumns columns;
     private final Cells cells;
-    private final Iterator<CsvRecord> records;
+    private final Records records;
+    private final boolean isOfDatabase;
     private final boolean isPadded;
     private final boolean needsAllCells;
 
-    /** The first line of the last record. */
-    private long line;
+    /** Null if an option has decided the dialect. */
+    private final @Nullable DialectCheck check;
 
-    /** Throws {@link IllegalArgumentException} if the header does not fit the table. */
+    /** Throws {@link IllegalArgumentException} if the header does not fit the table, or the dialect is in doubt. */
     CsvRowReader(TextInput input, TableShape table, FileOptions options, boolean overwrites) throws IOException {
         this.input = input;
         this.table = table;
         String start = input.start();
         this.layout = CsvLayout.find(start, table, options);
         input.requireValid(String.join("", layout.header()), layout.line());
-        this.columns = CsvColumns.of(layout.header(), table, options, overwrites);
-        boolean isExported = layout.header().contains(Column.EXPIRY.path());
-        this.cells = new Cells(table.types(), options, isExported, Numbers.isPointUsual(layout.separator(), start));
-        this.isPadded = layout.isPadded();
-        this.needsAllCells = overwrites;
-        if (input.reader().skip(layout.offset()) != layout.offset()) {
-            throw new IOException("The file has become shorter");
+        this.columns = CsvColumns.of(layout.header(), table, options, overwrites, false);
+        this.isOfDatabase = options.isOfDatabase();
+        boolean isPointUsual = isOfDatabase || Numbers.isPointUsual(layout.separator(), start);
+        this.cells = new Cells(table.types(), options, layout.isExported(), isPointUsual);
+        this.isPadded = !isOfDatabase && layout.isPadded();
+        this.needsAllCells = overwrites || isOfDatabase;
+        this.check = isOfDatabase || options.isSpreadsheet ? null : new DialectCheck(layout, columns);
+        input.skip(layout.offset());
+        if (options.format == RowFormat.text) {
+            String nullText = Objects.requireNonNullElse(options.nullText, CopyText.NULL);
+            this.records = new CopyText(input, layout.line(), layout.separator(), nullText);
+        } else {
+            Reader text = check == null ? input.reader() : input.checkedBy(check, layout.offset());
+            String nullText = isOfDatabase ? Objects.requireNonNullElse(options.nullText, "") : null;
+            this.records = new CsvRecords(text, layout.line(), layout.separator(), isPadded, nullText);
         }
-        this.records = layout.records(input.reader());
-        nextRecord();
+        if (layout.isInFile()) {
+            records.next();
+        }
     }
 
     @Override
-    public @Nullable FileRow next() {
-        for (List<String> record = nextRecord(); record != null; record = nextRecord()) {
-            record.forEach(cell -> input.requireValid(cell, line));
-            if (!record.stream().allMatch(cell -> Cells.stripped(cell).isEmpty())) {
-                return row(record);
+    public @Nullable FileRow next() throws IOException {
+        for (List<@Nullable String> record = records.next(); record != null; record = records.next()) {
+            List<String> texts = Records.texts(record);
+            texts.forEach(cell -> input.requireValid(cell, records.line()));
+            if (!isBlank(texts)) {
+                Optional<String> misfit = misfit(texts);
+                return misfit.isPresent() ? FileRow.bad(records.line(), "", misfit.get()) : row(record, texts);
             }
         }
         return null;
     }
 
-    private @Nullable List<String> nextRecord() {
-        try {
-            if (!records.hasNext()) {
-                return null;
-            }
-            CsvRecord record = records.next();
-            line = layout.line() - 1 + record.getStartingLineNumber();
-            return record.getFields();
-        } catch (CsvParseException malformed) {
-            // The parser counts its lines from the header, so its own message would mislead.
-            throw new IllegalArgumentException(
-                    "The row after that of line " + line
-                            + " has a quote that is not closed or is followed by more text, or over "
-                            + FileRow.MAX_CHARS
-                            + " characters: put its cell in quotes, and write each quote in it twice",
-                    malformed);
-        }
+    /** A row of a database may have nothing but empty texts and NULL. */
+    private boolean isBlank(List<String> record) {
+        return isOfDatabase
+                ? record.equals(List.of(""))
+                : record.stream().allMatch(cell -> Cells.stripped(cell).isEmpty());
     }
 
-    private FileRow row(List<String> record) {
-        Optional<String> misfit = misfit(record);
-        if (misfit.isPresent()) {
-            return FileRow.bad(line, "", misfit.get());
-        }
-        StringJoiner key = table.keys().isRecord() ? new StringJoiner(",", "{", "}") : new StringJoiner("");
-        StringJoiner value =
-                table.types().isRecord(table.valueType()) ? new StringJoiner(",", "{", "}") : new StringJoiner("");
-        Optional<Long> expiry = Optional.empty();
-        for (Map.Entry<Column, Integer> entry : columns.positions().entrySet()) {
-            Column column = entry.getKey();
-            String cell = entry.getValue() < record.size() ? record.get(entry.getValue()) : "";
-            try {
-                if (column.part() == Column.Part.EXPIRY) {
-                    expiry = Optional.of(cell.isBlank() ? SortedRows.NEVER : cells.expiry(cell));
-                } else {
-                    add(column, isPadded ? cell.strip() : cell, column.part() == Column.Part.KEY ? key : value);
-                }
-            } catch (IllegalArgumentException invalid) {
-                return FileRow.bad(line, column.path(), String.valueOf(invalid.getMessage()));
+    private FileRow row(List<@Nullable String> record, List<String> texts) {
+        return columns.row(records.line(), table, new CsvColumns.Row() {
+            @Override
+            public @Nullable String json(Column column, int position) {
+                return isOfDatabase ? cells.ofDatabase(column, record.get(position)) : cells.toJson(column, text(position));
             }
-        }
-        return FileRow.of(line, new Import.Row(key.toString(), value.toString(), expiry));
-    }
 
-    private void add(Column column, String cell, StringJoiner object) {
-        String json = cells.toJson(column, cell);
-        if (json != null) {
-            object.add(column.field().isEmpty() ? json : '"' + column.field() + "\":" + json);
-        } else if (column.isRequired()) {
-            throw new IllegalArgumentException("the cell is empty");
-        }
+            @Override
+            public long expiry(int position) {
+                return text(position).isBlank() ? SortedRows.NEVER : cells.expiry(text(position));
+            }
+
+            private String text(int position) {
+                String cell = position < texts.size() ? texts.get(position) : "";
+                return isPadded ? cell.strip() : cell;
+            }
+        });
     }
 
     /** Some programs leave out the empty cells at the end of a row, and others add some. */
@@ -134,16 +114,21 @@ final class CsvRowReader implements RowReader {
 
     @Override
     public long headerLine() {
-        return layout.line();
+        return layout.isInFile() ? layout.line() : 0;
     }
 
     @Override
     public String nameOf(String path) {
-        return columns.positions().entrySet().stream()
-                .filter(entry -> path.startsWith(entry.getKey().path()))
-                .max(Comparator.comparing(entry -> entry.getKey().path().length()))
-                .map(entry -> layout.header().get(entry.getValue()).strip()
-                        + path.substring(entry.getKey().path().length()))
-                .orElse(path);
+        return columns.nameOf(path, layout.header());
+    }
+
+    @Override
+    public Optional<String> warning() {
+        boolean matters = columns.positions().keySet().stream()
+                .anyMatch(column -> !column.isRequired() && Cells.hasEmptyValue(column.type()));
+        return check == null || check.quotedEmptyLine() == 0 || !matters
+                ? Optional.empty()
+                : Optional.of("Cells such as the \"\" in line " + check.quotedEmptyLine()
+                        + " have given optional fields their defaults. If they are empty texts, use --plain; --spreadsheet turns this warning off");
     }
 }

@@ -2,61 +2,51 @@ package io.github.reactiveraft.cli.table;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import de.siegmar.fastcsv.writer.CsvWriter;
-import de.siegmar.fastcsv.writer.QuoteStrategy;
 import io.github.reactiveraft.tables.internal.json.RawJson;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.io.OutputStreamWriter;
 import java.io.UncheckedIOException;
-import java.io.Writer;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Writes rows as CSV in UTF-8, with a byte order mark, without which Excel takes it for another encoding. */
+/** Writes each row as a line of cells, one for each column. */
 final class CsvRowWriter implements RowWriter {
 
-    /** A spreadsheet is meant to convert these, and the import reads them back. */
-    private static final Set<String> DATES =
-            Set.of("LocalDate", "Instant", "LocalDateTime", "OffsetDateTime", "ZonedDateTime");
+    private final CellWriter out;
+    private final ExportOptions options;
+    private List<Column> all = List.of();
+    private List<Column> written = List.of();
+    private long lostExpiryCount;
 
-    private final Writer out;
-    private final CsvWriter csv;
-    private final char separator;
-    private List<Column> columns = List.of();
-
-    CsvRowWriter(OutputStream target, char separator) {
-        this.separator = separator;
-        this.out = new OutputStreamWriter(target, UTF_8);
-        this.csv = CsvWriter.builder()
-                .fieldSeparator(separator)
-                .quoteStrategy(new QuoteStrategy() {
-                    /** A spreadsheet may split at each of these, and would then find a formula in a text. */
-                    @Override
-                    public boolean quoteValue(int line, int field, String value) {
-                        return value.indexOf(',') >= 0 || value.indexOf(';') >= 0 || value.indexOf('\t') >= 0;
-                    }
-                })
-                .build(out);
+    CsvRowWriter(CellWriter out, ExportOptions options) {
+        this.out = out;
+        this.options = options;
     }
 
     @Override
     public void begin(TableShape table) {
-        if (columns.isEmpty()) {
-            columns = table.columns();
-            try {
-                out.write('\uFEFF');
-            } catch (IOException failed) {
-                throw new UncheckedIOException(failed);
+        if (!all.isEmpty()) {
+            if (!all.equals(table.columns())) {
+                throw new IllegalArgumentException(
+                        "The shards have different columns, because an upgrade is under way: export as jsonl");
             }
-            csv.writeRecord(table.headers());
-        } else if (!columns.equals(table.columns())) {
-            throw new IllegalArgumentException(
-                    "The shards have different columns, because an upgrade is under way: export as jsonl");
+            return;
+        }
+        all = table.columns();
+        List<Column> named =
+                options.columns.stream().map(name -> table.column(name, "--columns")).toList();
+        try {
+            List<Column> usual = out.begin(table);
+            written = named.isEmpty() ? usual : named;
+            if (!options.omitsHeader) {
+                List<@Nullable String> header = new ArrayList<>();
+                written.forEach(column -> header.add(out.header(table, column)));
+                out.write(header);
+            }
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
         }
     }
 
@@ -64,42 +54,41 @@ final class CsvRowWriter implements RowWriter {
     public void write(byte[] key, byte[] value, @Nullable Instant expiry) {
         Map<String, byte[]> keyFields = RawJson.fields(key);
         Map<String, byte[]> valueFields = RawJson.fields(value);
-        List<String> cells = new ArrayList<>(columns.size());
-        for (Column column : columns) {
+        List<@Nullable String> cells = new ArrayList<>(written.size());
+        for (Column column : written) {
             String cell = switch (column.part()) {
-                case KEY -> cell(column, column.field().isEmpty() ? key : keyFields.get(column.field()));
-                case VALUE -> cell(column, column.field().isEmpty() ? value : valueFields.get(column.field()));
-                case EXPIRY -> expiry == null ? "" : expiry.toString();
+                case KEY -> out.cell(column, column.field().isEmpty() ? key : keyFields.get(column.field()));
+                case VALUE -> out.cell(column, column.field().isEmpty() ? value : valueFields.get(column.field()));
+                case EXPIRY -> out.cell(column, expiry == null ? null : ("\"" + expiry + "\"").getBytes(UTF_8));
             };
-            if (TextInput.hasLoneSurrogate(cell)) {
+            if (cell != null && TextInput.hasLoneSurrogate(cell)) {
                 throw new IllegalArgumentException("In the row " + new String(key, UTF_8) + ", " + column.path()
                         + " has half of a surrogate pair, which CSV cannot hold: export as jsonl");
             }
             cells.add(cell);
         }
-        csv.writeRecord(cells);
+        lostExpiryCount += expiry != null && !written.contains(Column.EXPIRY) ? 1 : 0;
+        try {
+            out.write(cells);
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
     }
 
-    private String cell(Column column, byte @Nullable [] json) {
-        if (json == null) {
-            return "";
-        } else if (json[0] == '"') {
-            String text = RawJson.text(json);
-            // Elsewhere, an empty cell means that the field is missing.
-            boolean mayBeEmpty = text.isEmpty() && column.isRequired() && column.part() == Column.Part.VALUE;
-            boolean isDate = DATES.contains(column.type()) && !text.isEmpty() && Character.isDigit(text.charAt(0));
-            return mayBeEmpty || isDate ? text : SpreadsheetText.guard(text);
+    @Override
+    public List<String> warnings() {
+        List<String> warnings = new ArrayList<>(out.warning().stream().toList());
+        if (lostExpiryCount > 0) {
+            warnings.add("Rows whose expiry is not in the file: " + lostExpiryCount + ". To keep it, name "
+                    + Column.EXPIRY.path() + " in --columns");
         }
-        String text = new String(json, UTF_8);
-        return json[0] == '-' || Character.isDigit(json[0])
-                ? SpreadsheetText.guardNumber(text, separator != ',')
-                : text;
+        return warnings;
     }
 
     @Override
     public void flush() {
         try {
-            csv.flush();
+            out.flush();
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }

@@ -21,9 +21,23 @@ final class FileOptions {
     @Option(
             names = "--format",
             paramLabel = "FORMAT",
-            description = "jsonl or csv (default: what the file begins like).")
+            description = "jsonl, csv, or text for that of PostgreSQL's COPY (default: what the file begins like).")
     @Nullable
     RowFormat format;
+
+    @Option(
+            names = "--plain",
+            description = "CSV: as a database writes it. \"\" is an empty text, and a bare empty cell is NULL.")
+    boolean isPlain;
+
+    @Option(names = "--null", paramLabel = "TEXT", description = "Like --plain, but this bare cell is NULL, such as '\\N'.")
+    @Nullable
+    String nullText;
+
+    @Option(
+            names = "--spreadsheet",
+            description = "CSV: as a spreadsheet writes it. \"\" is like any empty cell, and \\N is a text.")
+    boolean isSpreadsheet;
 
     @Option(
             names = "--encoding",
@@ -47,18 +61,25 @@ final class FileOptions {
     Integer headerLine;
 
     @Option(
+            names = "--header",
+            split = ",",
+            paramLabel = "NAME",
+            description = "CSV: the names of the columns, for a file that has no line with them.")
+    List<String> header = new ArrayList<>();
+
+    @Option(
             names = "--column",
             paramLabel = "NAME=HEADER",
-            description = "CSV: fill the table's column NAME from the file's column HEADER, as in key=id.")
+            description = "Fill the table's column NAME from the file's column HEADER, as in key=id.")
     Map<String, String> columns = new LinkedHashMap<>();
 
-    @Option(names = "--ignore-column", paramLabel = "HEADER", description = "CSV: leave out this column of the file.")
+    @Option(names = "--ignore-column", paramLabel = "HEADER", description = "Leave out this column of the file.")
     List<String> ignoredColumns = new ArrayList<>();
 
     @Option(
             names = "--decimal-separator",
             paramLabel = "CHAR",
-            description = "CSV: . or , where a number such as 1,234 is ambiguous.")
+            description = "Either . or , where a number such as 1,234 is ambiguous.")
     @Nullable
     Character decimalSeparator;
 
@@ -66,20 +87,20 @@ final class FileOptions {
             names = "--date-format",
             paramLabel = "PATTERN",
             description =
-                    "CSV: for dates and times that are not in ISO form, such as d/M/yyyy or 'M/d/yyyy H:mm'. Repeat it for several forms.")
+                    "For dates and times that are not in ISO form, such as d/M/yyyy or 'M/d/yyyy H:mm'. Repeat it for several forms.")
     List<String> dateFormats = new ArrayList<>();
 
     @Option(
             names = "--first-year",
             paramLabel = "YEAR",
-            description = "CSV: for years with two digits; with 1950, they mean 1950 to 2049.")
+            description = "For years with two digits; with 1950, they mean 1950 to 2049.")
     @Nullable
     Integer firstYear;
 
     @Option(
             names = "--time-zone",
             paramLabel = "ZONE",
-            description = "CSV: for times without an offset, such as UTC or Europe/Paris.")
+            description = "For times without an offset, such as UTC or Europe/Paris.")
     @Nullable
     ZoneId timeZone;
 
@@ -90,4 +111,24 @@ final class FileOptions {
                     "CSV: keep or remove the apostrophe in a text such as '007 (default: remove it in an exported file).")
     @Nullable
     Apostrophes apostrophes;
+
+    /** Whether each cell is either NULL or exactly a value. */
+    boolean isOfDatabase() {
+        return isPlain || nullText != null || format == RowFormat.text;
+    }
+
+    /** Whether they say that the file has cells, whatever it begins like. */
+    boolean describeCells() {
+        return format == null ? isOfDatabase() || !header.isEmpty() : format != RowFormat.jsonl;
+    }
+
+    /** Throws {@link IllegalArgumentException} if they contradict each other. */
+    void requireConsistent() {
+        if (isOfDatabase() && (isSpreadsheet || apostrophes == Apostrophes.remove)) {
+            throw new IllegalArgumentException(
+                    "--plain, --null and --format text exclude --spreadsheet and --apostrophes remove");
+        } else if (!header.isEmpty() && headerLine != null) {
+            throw new IllegalArgumentException("Give either --header or --header-line, not both");
+        }
+    }
 }

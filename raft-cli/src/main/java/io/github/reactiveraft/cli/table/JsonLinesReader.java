@@ -4,33 +4,48 @@ import io.github.reactiveraft.cli.service.JsonText;
 import io.github.reactiveraft.tables.internal.protocol.Import;
 import io.github.reactiveraft.tables.internal.store.SortedRows;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Reads what {@link JsonLinesWriter} writes. The service checks the key and the value. */
+/**
+ * Reads JSON Lines. A line either has the key and the value as {@link JsonLinesWriter} writes them, or is flat: then
+ * its fields are like the cells of CSV.
+ */
 final class JsonLinesReader implements RowReader {
 
     private static final String EXPIRY = "expiresAt";
     private static final Set<String> FIELDS = Set.of("key", "value", EXPIRY);
+    private static final int KEPT_HEADERS = 256;
 
     private final TextInput input;
+    private final Lines lines;
+    private final TableShape table;
+    private final FileOptions options;
+    private final boolean overwrites;
     private final Cells cells;
-    private final char[] buffer = new char[64 << 10];
-    private int position;
-    private int end;
-    private long line;
-    private boolean isAfterReturn;
 
-    JsonLinesReader(TextInput input, Cells cells) {
+    /** The last ones, by the names of a flat line's fields. Lines differ in them if they leave out what is null. */
+    private final Map<List<String>, CsvColumns> columns = new LinkedHashMap<>();
+
+    JsonLinesReader(TextInput input, TableShape table, FileOptions options, boolean overwrites) {
         this.input = input;
-        this.cells = cells;
+        this.lines = new Lines(input.reader());
+        this.table = table;
+        this.options = options;
+        this.overwrites = overwrites;
+        this.cells = new Cells(table.types(), options, false, true);
     }
 
     @Override
     public @Nullable FileRow next() throws IOException {
-        for (String text = nextLine(); text != null; text = nextLine()) {
+        for (String text = lines.next(); text != null; text = lines.next()) {
+            long line = lines.count();
             if (text.length() > FileRow.MAX_CHARS) {
                 return FileRow.bad(line, "", "the line has more than " + FileRow.MAX_CHARS + " characters");
             }
@@ -38,56 +53,93 @@ final class JsonLinesReader implements RowReader {
             // Files that were joined have byte order marks in the middle.
             String json = text.startsWith("\uFEFF") ? text.substring(1) : text;
             if (!json.isBlank()) {
-                return row(json);
+                return row(line, json);
             }
         }
         return null;
     }
 
-    /** It keeps only so much of a line as shows that it is too long. */
-    private @Nullable String nextLine() throws IOException {
-        StringBuilder text = new StringBuilder();
-        line++;
-        while (position < end || fill()) {
-            char next = buffer[position++];
-            boolean endsLastLine = isAfterReturn && next == '\n';
-            isAfterReturn = next == '\r';
-            if (next != '\r' && next != '\n' && text.length() <= FileRow.MAX_CHARS) {
-                text.append(next);
-            } else if (next == '\r' || (next == '\n' && !endsLastLine)) {
-                return text.toString();
-            }
-        }
-        return text.isEmpty() ? null : text.toString();
-    }
-
-    private boolean fill() throws IOException {
-        position = 0;
-        end = input.reader().read(buffer);
-        return end > 0;
-    }
-
-    private FileRow row(String json) {
-        Map<String, JsonText> fields;
+    private FileRow row(long line, String json) {
+        List<String> names = new ArrayList<>();
+        List<JsonText> values = new ArrayList<>();
         try {
-            fields = new JsonText(json).fields();
+            new JsonText(json).forEachField((name, value) -> {
+                names.add(name);
+                values.add(value);
+            });
         } catch (IllegalArgumentException malformed) {
             return FileRow.bad(line, "", "the line is not one JSON object. " + malformed.getMessage());
         }
-        JsonText key = fields.get("key");
-        JsonText value = fields.get("value");
-        if (key == null || value == null || !FIELDS.containsAll(fields.keySet())) {
+        return isFlat(names, values) ? flatRow(line, names, values) : nestedRow(line, names, values);
+    }
+
+    /** A line with the fields key and value is flat only if it could not be the other form. */
+    private boolean isFlat(List<String> names, List<JsonText> values) {
+        if (!names.contains("key") || !names.contains("value")) {
+            return true;
+        } else if (!table.types().isRecord(table.valueType())) {
+            return !FIELDS.containsAll(names);
+        }
+        return !values.get(names.lastIndexOf("value")).text().startsWith("{")
+                || (!FIELDS.containsAll(names) && !table.named("value").isEmpty());
+    }
+
+    /** The service checks the key and the value. */
+    private FileRow nestedRow(long line, List<String> names, List<JsonText> values) {
+        if (!FIELDS.containsAll(names)) {
             return FileRow.bad(
-                    line,
-                    "",
-                    "a line needs the fields key and value, and may have expiresAt, but this has " + fields.keySet());
+                    line, "", "a line needs the fields key and value, and may have expiresAt, but this has " + names);
         }
         try {
-            Optional<Long> expiry = Optional.ofNullable(fields.get(EXPIRY))
-                    .map(time -> time.text().equals("null") ? SortedRows.NEVER : cells.expiry(time.string()));
-            return FileRow.of(line, new Import.Row(key.text(), value.text(), expiry));
+            Optional<Long> expiry =
+                    names.contains(EXPIRY) ? Optional.of(expiry(values.get(names.lastIndexOf(EXPIRY)))) : Optional.empty();
+            String key = values.get(names.lastIndexOf("key")).text();
+            return FileRow.of(line, new Import.Row(key, values.get(names.lastIndexOf("value")).text(), expiry));
         } catch (IllegalArgumentException invalid) {
             return FileRow.bad(line, EXPIRY, String.valueOf(invalid.getMessage()));
         }
+    }
+
+    private long expiry(JsonText time) {
+        return time.text().equals("null") ? SortedRows.NEVER : cells.expiry(time.string());
+    }
+
+    private FileRow flatRow(long line, List<String> names, List<JsonText> values) {
+        CsvColumns found;
+        try {
+            found = columnsOf(names);
+        } catch (IllegalArgumentException misfit) {
+            return FileRow.bad(line, "", String.valueOf(misfit.getMessage()));
+        }
+        if (!found.unnamed().isEmpty()) {
+            return FileRow.bad(line, "", "a field has no name: name it, or add --ignore-column ''");
+        }
+        return found.row(line, table, new CsvColumns.Row() {
+            @Override
+            public @Nullable String json(Column column, int position) {
+                return cells.ofJson(column, values.get(position));
+            }
+
+            @Override
+            public long expiry(int position) {
+                return JsonLinesReader.this.expiry(values.get(position));
+            }
+        });
+    }
+
+    private CsvColumns columnsOf(List<String> names) {
+        if (columns.size() > KEPT_HEADERS) {
+            columns.clear();
+        }
+        return columns.computeIfAbsent(names, header -> CsvColumns.of(header, table, options, overwrites, true));
+    }
+
+    @Override
+    public String nameOf(String path) {
+        return columns.entrySet().stream()
+                .map(flat -> flat.getValue().nameOf(path, flat.getKey()))
+                .filter(name -> !name.equals(path))
+                .findFirst()
+                .orElse(path);
     }
 }

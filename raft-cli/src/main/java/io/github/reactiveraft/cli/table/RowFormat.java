@@ -3,7 +3,10 @@ package io.github.reactiveraft.cli.table;
 /** The formats of files with rows. The constants are spelled as on the command line. */
 enum RowFormat {
     jsonl,
-    csv;
+    csv,
+
+    /** The text format of PostgreSQL's {@code COPY}. */
+    text;
 
     /** Reads the option {@code --separator}. */
     static char separatorOf(String option) {

@@ -1,6 +1,7 @@
 package io.github.reactiveraft.cli.table;
 
 import java.io.IOException;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the rows of a file in one format. */
@@ -22,5 +23,10 @@ interface RowReader {
     /** What the file calls a field that the service names by its path, such as {@code value.price}. */
     default String nameOf(String path) {
         return path;
+    }
+
+    /** What the operator should know about how the rows were read. */
+    default Optional<String> warning() {
+        return Optional.empty();
     }
 }

@@ -2,6 +2,7 @@ package io.github.reactiveraft.cli.table;
 
 import java.io.UncheckedIOException;
 import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the rows of a table in one format. Its methods throw {@link UncheckedIOException}. */
@@ -18,4 +19,9 @@ interface RowWriter {
     void write(byte[] key, byte[] value, @Nullable Instant expiry);
 
     void flush();
+
+    /** What the operator should know about the rows that were written. */
+    default List<String> warnings() {
+        return List.of();
+    }
 }

@@ -19,19 +19,19 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(
         name = "export",
         description =
-                "Writes the rows of a table as JSON Lines or CSV, from all shards and as of one moment. It reads a running service, which needs the role admin, or a backup.",
+                "Writes the rows of a table as JSON Lines, CSV or PostgreSQL's text format, from all shards and as of one moment. It reads a running service, which needs the role admin, or a backup.",
         footer = "It holds one row at a time. A row has a key of up to 4 KiB, and a value of up to 1 MiB of JSON.")
 final class TableExportCommand extends ServiceCommand {
 
@@ -67,14 +67,8 @@ final class TableExportCommand extends ServiceCommand {
             description = "A new file (default: standard output).")
     private Path output = PIPE;
 
-    @Option(
-            names = "--format",
-            paramLabel = "FORMAT",
-            description = "jsonl or csv (default: csv for a file named .csv or .tsv, otherwise jsonl).")
-    private @Nullable RowFormat format;
-
-    @Option(names = "--separator", paramLabel = "CHAR", description = "For CSV, such as ';' or tab (default: a comma).")
-    private @Nullable String separator;
+    @Mixin
+    private ExportOptions options = new ExportOptions();
 
     @Option(
             names = "--backup",
@@ -100,9 +94,7 @@ final class TableExportCommand extends ServiceCommand {
         if (output.toString().matches("(?i).*\\.(xlsx?|ods|parquet|gz|zip)")) {
             throw new IllegalArgumentException("An export is plain text: name the file .csv or .jsonl");
         }
-        if (format == RowFormat.jsonl && separator != null) {
-            throw new IllegalArgumentException("--separator is only for CSV");
-        }
+        options.requireConsistent();
         if (backup != null) {
             List<Backup> files = verified(backup);
             return export(
@@ -215,17 +207,11 @@ final class TableExportCommand extends ServiceCommand {
     }
 
     private RowSelection write(OutputStream out, Consumer<RowSelection> source) {
-        String name = output.toString().toLowerCase(Locale.ROOT);
-        boolean isCsv = format == null
-                ? separator != null || name.endsWith(".csv") || name.endsWith(".tsv")
-                : format == RowFormat.csv;
-        char usual = name.endsWith(".tsv") ? '\t' : ',';
-        RowWriter writer = isCsv
-                ? new CsvRowWriter(out, separator == null ? usual : RowFormat.separatorOf(separator))
-                : new JsonLinesWriter(out);
+        RowWriter writer = options.writer(out, output);
         RowSelection rows = new RowSelection(table, new RowSelection.Range(parts, from, before), writer);
         source.accept(rows);
         writer.flush();
+        writer.warnings().forEach(this::tell);
         return rows;
     }
 }

@@ -38,7 +38,7 @@ import reactor.core.publisher.Mono;
         name = "import",
         sortOptions = false,
         description =
-                "Writes the rows of a JSON Lines or CSV file to a table of a running service. It needs the role admin. It runs no handler and emits no event. Good rows are written even if others are bad, and you can repeat it.",
+                "Writes the rows of a file in JSON Lines, CSV or PostgreSQL's text format to a table of a running service. It needs the role admin. It runs no handler and emits no event. Good rows are written even if others are bad, and you can repeat it.",
         footer =
                 "A row has a key of up to 4 KiB and a value of up to 1 MiB of JSON, and takes up to 2,097,152 characters in the file. Exit code 1 means that some rows were not taken.")
 final class TableImportCommand extends ServiceCommand {
@@ -80,14 +80,20 @@ final class TableImportCommand extends ServiceCommand {
         if (overwrites && skipsExisting) {
             throw new IllegalArgumentException("Give either --overwrite or --skip-existing, not both");
         }
-        try (InputStream content = path.equals(PIPE) ? program(Terminal.class).in() : Files.newInputStream(path)) {
-            TextInput input = new TextInput(content, options.encoding);
+        options.requireConsistent();
+        try (InputStream content = path.equals(PIPE) ? program(Terminal.class).in() : Files.newInputStream(path);
+                TextInput input = new TextInput(content, options.encoding, isFile() ? path : null)) {
             return withShards(shards -> importInto(shards, input));
         } catch (NoSuchFileException missing) {
             throw new UncheckedIOException("There is no file " + path, missing);
         } catch (IOException unreadable) {
             throw new UncheckedIOException("Cannot read " + path + ": " + unreadable, unreadable);
         }
+    }
+
+    /** Whether it can be read twice. On some systems, a name such as /dev/stdin shares its position with the first. */
+    private boolean isFile() {
+        return !path.equals(PIPE) && !path.startsWith("/dev/fd") && !path.endsWith("stdin") && Files.isRegularFile(path);
     }
 
     private int importInto(List<RaftClient<ServiceMessage, ServiceMessage, ServiceMessage>> clients, TextInput input) {
@@ -107,11 +113,12 @@ final class TableImportCommand extends ServiceCommand {
             TableShape shape = TableShape.of(table, schemas.get(0), Set.of());
             RowReader file = readerOf(input, shape);
             ImportTally tally = new ImportTally(this, file, skipsExisting);
-            long size = Files.isRegularFile(path) && !path.equals(PIPE) ? Files.size(path) : 0;
+            long size = isFile() ? Files.size(path) : 0;
             Optional<RaftException> failure = new ImportRun(
                             file, shape.keys(), new RowSender(empty, clients.size(), shards, threads), tally, seen)
                     .run(maxBadCount, rowCount -> tellProgress(rowCount, input.byteCount(), size));
             tally.print(table, isDryRun);
+            file.warning().ifPresent(this::tell);
             return failure.map(TableImportCommand::exitCode)
                     .orElse(tally.isStopped() || tally.badCount() > 0 ? ExitCodes.REFUSED : ExitCodes.DONE);
         } catch (IOException unreadable) {
@@ -151,17 +158,18 @@ final class TableImportCommand extends ServiceCommand {
 
     private RowReader readerOf(TextInput input, TableShape shape) throws IOException {
         String start = input.start().stripLeading();
-        if (options.format != RowFormat.csv && start.matches("(?s)\\[\\s*[{\\]].*")) {
+        if (!options.describeCells() && start.matches("(?s)\\[\\s*[{\\]].*")) {
             throw new IllegalArgumentException(
-                    "The file is a JSON array, but each row must be a line of its own: convert it with jq -c '.[]'");
+                    "The file is a JSON array, but each row must be a line of its own: write it as JSON Lines");
         }
         if (start.isEmpty()) {
             tell("The file is empty");
         }
-        boolean isJson =
-                options.format == null ? start.isEmpty() || start.startsWith("{") : options.format == RowFormat.jsonl;
+        boolean isJson = options.format == RowFormat.jsonl
+                || (start.isEmpty() && options.format != RowFormat.csv)
+                || (start.startsWith("{") && !options.describeCells());
         return isJson
-                ? new JsonLinesReader(input, new Cells(shape.types(), options, false, true))
+                ? new JsonLinesReader(input, shape, options, overwrites)
                 : new CsvRowReader(input, shape, options, overwrites);
     }
 

@@ -82,6 +82,15 @@ record TableShape(String name, KeyLayout keys, String valueType, StoredTypes typ
                 .orElse(List.of());
     }
 
+    /** The column that an option names. Throws {@link IllegalArgumentException} unless there is exactly one. */
+    Column column(String header, String option) {
+        List<Column> found = named(header);
+        if (found.size() != 1) {
+            throw new IllegalArgumentException(option + " takes names of " + headers() + ", but has '" + header + "'");
+        }
+        return found.get(0);
+    }
+
     List<String> headers() {
         return columns.stream().map(this::headerOf).toList();
     }

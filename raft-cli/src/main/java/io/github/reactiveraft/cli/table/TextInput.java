@@ -5,18 +5,25 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.github.reactiveraft.transport.rsocket.internal.TextFiles;
 import java.io.BufferedInputStream;
 import java.io.BufferedReader;
+import java.io.Closeable;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
+import java.io.Reader;
+import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
+import java.nio.charset.CharsetDecoder;
 import java.nio.charset.CodingErrorAction;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
 /** The characters of a file in its encoding, without a byte order mark. */
-final class TextInput {
+final class TextInput implements Closeable {
 
     /** Stands for bytes that are not valid in the encoding. No valid bytes give half a surrogate pair. */
     private static final String INVALID = "\uDC80";
@@ -25,10 +32,18 @@ final class TextInput {
 
     private final BufferedReader reader;
     private final Charset charset;
+    private final @Nullable Path file;
+    private @Nullable CheckedPipe pipe;
     private long byteCount;
 
-    /** @param given counts unless the first bytes show a form of Unicode */
-    TextInput(InputStream source, @Nullable Charset given) throws IOException {
+    /**
+     * The caller closes the source.
+     *
+     * @param given counts unless the first bytes show a form of Unicode
+     * @param file where the source can be read again; null for a pipe
+     */
+    TextInput(InputStream source, @Nullable Charset given, @Nullable Path file) throws IOException {
+        this.file = file;
         BufferedInputStream bytes = new BufferedInputStream(counted(source), 64 << 10);
         bytes.mark(4);
         byte[] start = bytes.readNBytes(4);
@@ -40,18 +55,18 @@ final class TextInput {
         }
         Charset found = TextFiles.charset(start);
         charset = given == null || !found.equals(UTF_8) || hex.startsWith("efbbbf") ? found : given;
-        reader = new BufferedReader(
-                new InputStreamReader(
-                        bytes,
-                        charset.newDecoder()
-                                .replaceWith(INVALID)
-                                .onMalformedInput(CodingErrorAction.REPLACE)
-                                .onUnmappableCharacter(CodingErrorAction.REPLACE)),
-                START_CHARS);
+        reader = new BufferedReader(new InputStreamReader(bytes, decoder()), START_CHARS);
         do {
             reader.mark(1);
         } while (reader.read() == '\uFEFF');
         reader.reset();
+    }
+
+    private CharsetDecoder decoder() {
+        return charset.newDecoder()
+                .replaceWith(INVALID)
+                .onMalformedInput(CodingErrorAction.REPLACE)
+                .onUnmappableCharacter(CodingErrorAction.REPLACE);
     }
 
     private InputStream counted(InputStream source) {
@@ -73,6 +88,47 @@ final class TextInput {
 
     BufferedReader reader() {
         return reader;
+    }
+
+    /** Passes over the first characters. */
+    void skip(int count) throws IOException {
+        if (reader.skip(count) != count) {
+            throw new IOException("The file has become shorter");
+        }
+    }
+
+    /** The reader, which gives nothing that the check may still object to. So many characters were skipped. */
+    Reader checkedBy(DialectCheck check, int skipped) throws IOException {
+        if (file == null) {
+            pipe = new CheckedPipe(reader, check);
+            return pipe;
+        }
+        try (InputStream content = Files.newInputStream(file);
+                TextInput again = new TextInput(content, charset, file)) {
+            again.skip(skipped);
+            char[] text = new char[START_CHARS];
+            for (int count = again.reader.read(text); count >= 0; count = again.reader.read(text)) {
+                check.accept(text, 0, count);
+            }
+            check.finish();
+        }
+        return reader;
+    }
+
+    /** For bytes that the text spells in digits. {@link #requireValid} finds those that are invalid. */
+    String decode(byte[] bytes) {
+        try {
+            return decoder().decode(ByteBuffer.wrap(bytes)).toString();
+        } catch (CharacterCodingException impossible) {
+            throw new IllegalStateException("The decoder replaces invalid bytes", impossible);
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        if (pipe != null) {
+            pipe.close();
+        }
     }
 
     /** About how many bytes have been read. */

@@ -70,6 +70,12 @@ class CellsTest {
         String         | '007                    | --apostrophes=remove      | "007"
         String         | ``                      |                           | null
         List<Address>  | [{"city":"Rome"}]       |                           | [{"city":"Rome"}]
+        List<String>   | {a,"b,c","NULL"}        |                           | ["a","b,c","NULL"]
+        Set<boolean>   | {t,f}                   |                           | [true,false]
+        List<Optional<int>> | {1,NULL}           |                           | [1,null]
+        bytes          | \\x00ff                 |                           | "AP8="
+        Duration       | -01:30:00               |                           | "-PT01H30M00S"
+        Period         | 1 year -3 days          |                           | "P1Y0M-3D"
         """)
     void cellWithOneMeaningIsRead(String type, String cell, @Nullable String options, String json) {
         assertThat(read(type, cell, Objects.requireNonNullElse(options, ""), true))
@@ -95,6 +101,12 @@ class CellsTest {
         Instant        | 2026-04-03 10:00        |                           | --time-zone
         Instant        | 2026-10-25 02:30        | --time-zone=Europe/Paris  | twice or never
         String         | '007                    |                           | --apostrophes
+        List<String>   | {{a},{b}}               |                           | to_json(column)
+        List<String>   | {"a":"b"}               |                           | to_json(column)
+        List<int>      | [0:1]={1,2}             |                           | to_json(column)
+        Address        | (Rome)                  |                           | to_json(column)
+        Duration       | 1 mon                   |                           | extract(epoch
+        Period         | 1 day 02:00:00          |                           | ::interval day
         Address        | {"city":"a"},"other":1  |                           | malformed
         """)
     void doubtfulCellIsRefusedWithAdvice(String type, String cell, @Nullable String options, String advice) {

@@ -1,0 +1,153 @@
+package io.github.reactiveraft.cli.table;
+
+import java.util.BitSet;
+import java.util.regex.Pattern;
+
+/**
+ * Finds the signs that a file which would be read as a spreadsheet's is a database's: a cell that is exactly
+ * {@code \N}, or both {@code ""} and bare empty cells. It gets the characters from the header on. Its methods throw
+ * {@link UndecidedException}.
+ */
+final class DialectCheck {
+
+    private static final Pattern NULL_CELL = Pattern.compile("(?<![^\\t\\n\\r,;|])\\\\N(?![^\\t\\n\\r,;|])");
+
+    private final CsvLayout layout;
+    private final char separator;
+    private final BitSet requiredTexts = new BitSet();
+
+    /** The first three characters of the cell, with its quotes. */
+    private final StringBuilder cell = new StringBuilder();
+
+    /** The same since the last tab or line break. COPY's text format has no quotes, so one there encloses nothing. */
+    private final StringBuilder tabbed = new StringBuilder();
+
+    private int position;
+    private long line;
+    private char last;
+    private boolean isInQuotes;
+    private boolean isInHeader;
+
+    private boolean rowHasContent;
+    private boolean rowHasQuotedEmpty;
+    private boolean rowHasBareEmpty;
+    private long rowLine;
+
+    // The first line with such a cell; 0 if there is none.
+    private long quotedEmptyLine;
+    private long bareEmptyLine;
+
+    private boolean mayDiffer;
+
+    /** The file shows that it may be of another dialect. */
+    static final class UndecidedException extends IllegalArgumentException {
+
+        private static final long serialVersionUID = 1L;
+
+        UndecidedException(String message) {
+            super(message);
+        }
+    }
+
+    DialectCheck(CsvLayout layout, CsvColumns columns) {
+        this.layout = layout;
+        this.separator = layout.separator();
+        this.line = layout.line();
+        this.rowLine = line;
+        this.isInHeader = layout.isInFile();
+        columns.positions()
+                .forEach((column, at) ->
+                        requiredTexts.set(at, column.isRequired() && Cells.hasEmptyValue(column.type())));
+    }
+
+    /** For a file whose columns are not known: whether it seems to have a database's NULL. */
+    static boolean hasNull(String start) {
+        return NULL_CELL.matcher(start).find();
+    }
+
+    void accept(char[] text, int offset, int length) {
+        for (int i = offset; i < offset + length; i++) {
+            accept(text[i]);
+        }
+    }
+
+    /** At the end of the file. */
+    void finish() {
+        accept('\n');
+    }
+
+    /** Whether a character so far may mean something else to a database than to a spreadsheet. */
+    boolean mayDiffer() {
+        return mayDiffer;
+    }
+
+    /** The first line with {@code ""}; 0 if there is none. */
+    long quotedEmptyLine() {
+        return quotedEmptyLine;
+    }
+
+    private void accept(char next) {
+        boolean isLineEnd = next == '\n' || next == '\r';
+        if (separator == '\t' && (next == '\t' || isLineEnd)) {
+            requireNoNull(tabbed);
+            tabbed.setLength(0);
+        } else if (tabbed.length() < 3) {
+            tabbed.append(next);
+        }
+        if (next == '"' && (cell.isEmpty() || cell.charAt(0) == '"')) {
+            isInQuotes = !isInQuotes;
+        }
+        mayDiffer |= separator == '\t' ? next == '\\' || next == '"' : next == '\\' && !isInQuotes;
+        if (!isInQuotes && (next == separator || isLineEnd)) {
+            endCell();
+        } else if (cell.length() < 3) {
+            cell.append(next);
+        }
+        line += next == '\r' || (next == '\n' && last != '\r') ? 1 : 0;
+        last = next;
+        if (!isInQuotes && isLineEnd) {
+            endRow();
+        }
+    }
+
+    private void endCell() {
+        requireNoNull(cell);
+        boolean isNamed = position < layout.header().size()
+                && !layout.header().get(position).isBlank();
+        boolean isQuotedEmpty = "\"\"".contentEquals(cell);
+        rowHasContent |= !cell.isEmpty() && !isQuotedEmpty;
+        rowHasQuotedEmpty |= isNamed && isQuotedEmpty;
+        rowHasBareEmpty |= isNamed && cell.isEmpty();
+        mayDiffer |= isQuotedEmpty || (cell.isEmpty() && position > 0 && requiredTexts.get(position));
+        cell.setLength(0);
+        position++;
+    }
+
+    /** In an export, it is a text, unless it is in place of the expiry. */
+    private void requireNoNull(StringBuilder text) {
+        if (CopyText.NULL.contentEquals(text)
+                && (!layout.isExported() || position == layout.header().indexOf(Column.EXPIRY.path()))) {
+            throw new UndecidedException("Line " + line + " has the cell \\N, which databases write for NULL: add "
+                    + "--format text for the text format of PostgreSQL's COPY, --null '\\N' for CSV with such cells, "
+                    + "or --spreadsheet if it is a text");
+        }
+    }
+
+    private void endRow() {
+        if (rowHasContent && !isInHeader) {
+            quotedEmptyLine = quotedEmptyLine == 0 && rowHasQuotedEmpty ? rowLine : quotedEmptyLine;
+            bareEmptyLine = bareEmptyLine == 0 && rowHasBareEmpty ? rowLine : bareEmptyLine;
+        }
+        if (quotedEmptyLine > 0 && bareEmptyLine > 0) {
+            throw new UndecidedException("Line " + quotedEmptyLine + " has the cell \"\", and line " + bareEmptyLine
+                    + " a bare empty cell: add --plain if the first is an empty text and the second NULL, as in "
+                    + "PostgreSQL's CSV, or --spreadsheet if both mean the same");
+        }
+        isInHeader = false;
+        rowHasContent = false;
+        rowHasQuotedEmpty = false;
+        rowHasBareEmpty = false;
+        position = 0;
+        rowLine = line;
+    }
+}

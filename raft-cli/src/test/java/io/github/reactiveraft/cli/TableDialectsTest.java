@@ -1,0 +1,138 @@
+package io.github.reactiveraft.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.reactiveraft.tables.Default;
+import io.github.reactiveraft.tables.Service;
+import io.github.reactiveraft.tables.Table;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.file.Files;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Files whose dialect is in doubt, flat JSON Lines, and the exports for databases and spreadsheets. */
+@Timeout(120)
+@Tag("slow")
+class TableDialectsTest extends HostFixture {
+
+    private static final String HEADER = "key,name,note,country\n";
+
+    record Customer(String name, Optional<String> note, @Default("DE") String country) {}
+
+    record Reading(BigDecimal value, Optional<LocalDate> day) {}
+
+    private static final Service SERVICE = Service.named("crm")
+            .table(Table.of("customers", Long.class, Customer.class))
+            .table(Table.of("readings", Long.class, Reading.class))
+            .build();
+
+    @BeforeEach
+    void create() {
+        electionTimeout = ABOVE_ANY_PAUSE;
+        moreKinds = server -> server.kind("crm", group -> SERVICE.machine());
+        bootstrap(1);
+        raft("groups create main --kind crm --replicas 1").done();
+    }
+
+    private Run load(String content, String options) {
+        return raft(("table import customers - " + options).strip(), content);
+    }
+
+    private String row(long key) {
+        return raft("table export customers " + key).done();
+    }
+
+    @Test
+    void noRowIsMisreadHoweverLateTheFileShowsItsDialect() throws IOException {
+        String filler = IntStream.range(10, 3_000)
+                .mapToObj(n -> n + "," + "x".repeat(100) + ",y,FR\n")
+                .collect(Collectors.joining());
+        String csv = HEADER + "1,a,\"\",\"\"\n" + filler + "2,b,,FR\n";
+        String text = (HEADER + "1,\"a\\tb,c,FR\n" + filler + "2,b,\\N,FR\n").replace(',', '\t');
+        Files.writeString(root.resolve("file"), csv);
+
+        assertThat(List.of(load(csv, ""), raft("table import customers DIR/file")))
+                .allSatisfy(run -> assertThat(run.failed(2))
+                        .contains("Line 2 has the cell \"\", and line 2993 a bare", "--plain", "--spreadsheet"));
+        assertThat(load(text, "").failed(2)).contains("Line 2993 has the cell \\N", "--format text");
+        assertThat(raft("table export customers").done()).isEmpty();
+
+        assertThat(load(csv.replace("2,b,,", "2,b,c,"), "").err()).contains("\"\" in line 2", "--plain");
+        assertThat(row(2999)).contains("\"note\":\"y\"");
+        assertThat(row(1)).contains("{\"country\":\"DE\",\"name\":\"a\"}");
+        load(csv, "--plain --overwrite").done();
+        assertThat(row(1)).contains("{\"country\":\"\",\"name\":\"a\",\"note\":\"\"}");
+        assertThat(row(2)).contains("{\"country\":\"FR\",\"name\":\"b\"}");
+    }
+
+    @Test
+    void optionsDecideAndOtherFilesNeedNone() {
+        load(HEADER + "1,\\N,\"\",\n", "--spreadsheet").done();
+        load(HEADER + "2,\"\\N\",\\N,\n", "--null \\N").done();
+        load("3\t\\303\\xa9\\\n\\\\N\t\t\\N\r\n\\.\n", "--format text --header key,name,note,country").done();
+        load(HEADER + "\"4\",\"\\N\",\"\",\"a,\\N,b\",\n\n,,,\n", "").done();
+        load("\uFEFFkey,country,name,note,row.expiresAt\r\n5,DE,\\N,',\r\n", "").done();
+
+        assertThat(raft("table export customers --plain").done()).isEqualTo("""
+                key,country,name,note
+                1,DE,"\\N",
+                2,"","\\N",
+                3,DE,"é
+                \\N",""
+                4,"a,\\N,b","\\N",
+                5,DE,"\\N",""
+                """);
+        assertThat(load(HEADER + "6,,,\n7,a,b\n", "--plain").out())
+                .contains("Line 2, name: the cell is NULL", "Line 3: the row has 3 cells");
+    }
+
+    @Test
+    void flatJsonLinesAreReadLikeCsv() {
+        String lines = """
+                {"ID":1234567890123456789,"Name":10115,"remark":"","extra":[1]}
+                {"Name":"'007","ID":"2","country":null}
+                {"key":3,"value":{"name":"c"}}
+                {"ID":4,"name":"d","name":"e"}
+                {"ID":5,"name":"d","age":3}
+                """;
+
+        assertThat(load(lines, "--column key=ID --column note=remark --ignore-column extra").out())
+                .contains("Line 4: The file has the column 'name' twice", "Line 5: The table has no columns [age]");
+        assertThat(raft("table export customers --format text --no-header").done())
+                .isEqualTo("2\tDE\t'007\t\\N\n3\tDE\tc\t\\N\n1234567890123456789\tDE\t10115\t\n");
+        assertThat(load("{\"key\":2,\"name\":\"x\"}", "--overwrite").out()).contains("would lose [country, note]");
+        raft("table import readings - --date-format d/M/yyyy", "{\"key\":1,\"value\":1.250}\n{\"key\":2,\"value\":2,\"day\":\"3/4/2026\"}")
+                .done();
+        assertThat(raft("table export readings").done()).contains("{\"value\":1.250}", "2026-04-03");
+    }
+
+    @Test
+    void exportHasDecimalCommasOnRequestAndSaysWhatAFileMayLose() {
+        String rows = """
+                {"key":1,"value":{"value":1234.567},"expiresAt":"2099-01-01T00:00:00Z"}
+                {"key":2,"value":{"value":1.250}}
+                {"key":3,"value":{"value":1234567890123456.5}}
+                """;
+        raft("table import readings -", rows).done();
+
+        String commas = raft("table export readings --decimal-separator ,").done();
+        Run points = raft("table export readings --separator ;");
+
+        assertThat(commas).contains("1;;\"1234,567\";2099", "2;;\"1,250\";", "3;;\"'1234567890123456,5\";");
+        assertThat(raft("table import readings - --decimal-separator ,", commas).done())
+                .contains("3 already there");
+        assertThat(points.done()).contains("1;;1234.567;2099", "2;;'1.250;");
+        assertThat(points.err()).contains("1234.567 as 1234567", "--decimal-separator ,");
+        assertThat(raft("table export readings --plain").err()).contains("expiry is not in the file: 1");
+        String plain = raft("table export readings --plain --columns value,key,day,row.expiresAt").done();
+        assertThat(raft("table import readings - --plain", plain).done()).contains("3 already there");
+    }
+}
