@@ -36,7 +36,8 @@ final class Postgres implements AutoCloseable {
     static final class InTmp implements TempDirFactory {
 
         @Override
-        public Path createTempDirectory(AnnotatedElementContext element, ExtensionContext extension) throws IOException {
+        public Path createTempDirectory(AnnotatedElementContext element, ExtensionContext extension)
+                throws IOException {
             return Files.isDirectory(VERSIONS)
                     ? Files.createTempDirectory(Path.of("/tmp"), "postgres")
                     : Files.createTempDirectory("postgres");
@@ -48,7 +49,10 @@ final class Postgres implements AutoCloseable {
         this.programs = programs();
         this.directory = directory;
         boolean isRoot = Files.getOwner(directory).getName().equals("root");
-        this.asOwner = isRoot ? List.of("setpriv", "--reuid=nobody", "--regid=nogroup", "--clear-groups", "env", "--chdir=" + directory) : List.of();
+        this.asOwner = isRoot
+                ? List.of(
+                        "setpriv", "--reuid=nobody", "--regid=nogroup", "--clear-groups", "env", "--chdir=" + directory)
+                : List.of();
         if (isRoot) {
             Files.setOwner(
                     directory,
@@ -69,7 +73,8 @@ final class Postgres implements AutoCloseable {
         if (Files.isDirectory(VERSIONS)) {
             try (Stream<Path> each = Files.list(VERSIONS)) {
                 each.map(version -> version.resolve("bin"))
-                        .filter(bin -> Files.isExecutable(bin.resolve("postgres")) && Files.isExecutable(bin.resolve("psql")))
+                        .filter(bin ->
+                                Files.isExecutable(bin.resolve("postgres")) && Files.isExecutable(bin.resolve("psql")))
                         .sorted()
                         .forEach(found::add);
             }

@@ -76,9 +76,9 @@ class PostgresRoundTripTest extends HostFixture {
             .build();
 
     @Test
-    void tableComesBackUnchangedInEachFormat(@TempDir(factory = Postgres.InTmp.class) Path directory) throws IOException {
+    void tableComesBackUnchangedInEachFormat(@TempDir(factory = Postgres.InTmp.class) Path directory)
+            throws IOException {
         try (Postgres database = new Postgres(directory)) {
-            electionTimeout = ABOVE_ANY_PAUSE;
             moreKinds = server -> server.kind("crm", group -> SERVICE.machine());
             bootstrap(1);
             raft("groups create main --kind crm --replicas 1").done();
@@ -93,14 +93,17 @@ class PostgresRoundTripTest extends HostFixture {
                     .contains("\"\"", "--plain");
             assertThat(raft("table import text DIR/in.txt").failed(2)).contains("\\N", "--format text", "--header");
             raft("table import csv DIR/in.csv --column key=id --plain").done();
-            raft("table import text DIR/in.txt --format text --header key," + FIELDS).done();
+            raft("table import text DIR/in.txt --format text --header key," + FIELDS)
+                    .done();
             raft("table import json DIR/in.jsonl --column key=id").done();
             String columns = " --json-column aliases --columns key," + FIELDS;
             raft("table export csv -o DIR/out.csv --plain" + columns).done();
-            raft("table export text -o DIR/out.txt --format text --no-header" + columns).done();
+            raft("table export text -o DIR/out.txt --format text --no-header" + columns)
+                    .done();
 
             assertThat(raft("table export csv").done())
-                    .contains("\"note\":\"\"", "\"note\":\"a\\tb\"", "\"photo\":\"AP9cIg==\"", "\"grid\":[[1,2],[3,-4]]")
+                    .contains(
+                            "\"note\":\"\"", "\"note\":\"a\\tb\"", "\"photo\":\"AP9cIg==\"", "\"grid\":[[1,2],[3,-4]]")
                     .isEqualTo(raft("table export text").done())
                     .isEqualTo(raft("table export json").done());
             List<String> original = run(database, "COPY (SELECT * FROM customers ORDER BY id) TO STDOUT");
@@ -112,12 +115,15 @@ class PostgresRoundTripTest extends HostFixture {
     }
 
     private void assertThatTheCastOfTheMessageWorks(Postgres database) throws IOException {
-        String copy = "COPY (SELECT 1 AS key, %s AS value FROM (VALUES (interval '1 day 2:00')) t (span)) TO STDOUT CSV HEADER";
+        String copy =
+                "COPY (SELECT 1 AS key, %s AS value FROM (VALUES (interval '1 day 2:00')) t (span)) TO STDOUT CSV HEADER";
         String refused = raft("table import spans -", String.join("\n", run(database, copy.replace("%s", "span"))))
                 .out();
-        String cast = refused.replaceFirst("(?s).*cast it with ([^\\r\\n]*).*", "$1").replace("column", "span");
+        String cast =
+                refused.replaceFirst("(?s).*cast it with ([^\\r\\n]*).*", "$1").replace("column", "span");
 
-        raft("table import spans -", String.join("\n", run(database, copy.replace("%s", cast)))).done();
+        raft("table import spans -", String.join("\n", run(database, copy.replace("%s", cast))))
+                .done();
 
         assertThat(raft("table export spans").done()).contains("PT26H");
     }

@@ -25,7 +25,10 @@ class TableDialectsTest extends HostFixture {
 
     private static final String HEADER = "key,name,note,country\n";
 
-    record Customer(String name, Optional<String> note, @Default("DE") String country) {}
+    record Customer(
+            String name,
+            Optional<String> note,
+            @Default("DE") String country) {}
 
     record Reading(BigDecimal value, Optional<LocalDate> day) {}
 
@@ -77,7 +80,8 @@ class TableDialectsTest extends HostFixture {
     void optionsDecideAndOtherFilesNeedNone() {
         load(HEADER + "1,\\N,\"\",\n", "--spreadsheet").done();
         load(HEADER + "2,\"\\N\",\\N,\n", "--null \\N").done();
-        load("3\t\\303\\xa9\\\n\\\\N\t\t\\N\r\n\\.\n", "--format text --header key,name,note,country").done();
+        load("3\t\\303\\xa9\\\n\\\\N\t\t\\N\r\n\\.\n", "--format text --header key,name,note,country")
+                .done();
         load(HEADER + "\"4\",\"\\N\",\"\",\"a,\\N,b\",\n\n,,,\n", "").done();
         load("\uFEFFkey,country,name,note,row.expiresAt\r\n5,DE,\\N,',\r\n", "").done();
 
@@ -104,12 +108,15 @@ class TableDialectsTest extends HostFixture {
                 {"ID":5,"name":"d","age":3}
                 """;
 
-        assertThat(load(lines, "--column key=ID --column note=remark --ignore-column extra").out())
+        assertThat(load(lines, "--column key=ID --column note=remark --ignore-column extra")
+                        .out())
                 .contains("Line 4: The file has the column 'name' twice", "Line 5: The table has no columns [age]");
         assertThat(raft("table export customers --format text --no-header").done())
                 .isEqualTo("2\tDE\t'007\t\\N\n3\tDE\tc\t\\N\n1234567890123456789\tDE\t10115\t\n");
         assertThat(load("{\"key\":2,\"name\":\"x\"}", "--overwrite").out()).contains("would lose [country, note]");
-        raft("table import readings - --date-format d/M/yyyy", "{\"key\":1,\"value\":1.250}\n{\"key\":2,\"value\":2,\"day\":\"3/4/2026\"}")
+        raft(
+                        "table import readings - --date-format d/M/yyyy",
+                        "{\"key\":1,\"value\":1.250}\n{\"key\":2,\"value\":2,\"day\":\"3/4/2026\"}")
                 .done();
         assertThat(raft("table export readings").done()).contains("{\"value\":1.250}", "2026-04-03");
     }
@@ -132,7 +139,8 @@ class TableDialectsTest extends HostFixture {
         assertThat(points.done()).contains("1;;1234.567;2099", "2;;'1.250;");
         assertThat(points.err()).contains("1234.567 as 1234567", "--decimal-separator ,");
         assertThat(raft("table export readings --plain").err()).contains("expiry is not in the file: 1");
-        String plain = raft("table export readings --plain --columns value,key,day,row.expiresAt").done();
+        String plain = raft("table export readings --plain --columns value,key,day,row.expiresAt")
+                .done();
         assertThat(raft("table import readings - --plain", plain).done()).contains("3 already there");
     }
 }

@@ -212,7 +212,7 @@ public final class CallCommand extends ServiceCommand {
             String command = key == null
                     ? request
                     : "{\"raft-once\":{\"key\":" + Json.line(key) + ",\"command\":" + request + "}}";
-            return send(() -> client.submit(ServiceMessage.of(command)));
+            return send(() -> submit(client, ServiceMessage.of(command)));
         }
         throw new RaftException.Rejected(
                 "The service " + status.field("service").string() + " has no command or query '" + name + "', only "

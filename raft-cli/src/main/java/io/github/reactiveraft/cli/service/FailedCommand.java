@@ -120,7 +120,7 @@ public final class FailedCommand extends ServiceCommand {
         ServiceMessage command = mayOverwrite
                 ? ServiceMessage.of(Json.line(Map.of("raft-retry", Map.of("id", work, "unsafeOverwrite", true))))
                 : request(isRetryWanted ? "raft-retry" : "raft-discard", "id", work);
-        Map.Entry<String, JsonText> outcome = send(() -> client.submit(command));
+        Map.Entry<String, JsonText> outcome = send(() -> submit(client, command));
         boolean isDone = !outcome.getKey().equals("refused");
         String message;
         if (!isDone) {

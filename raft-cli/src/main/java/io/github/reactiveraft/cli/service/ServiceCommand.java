@@ -14,13 +14,17 @@ import io.github.reactiveraft.cli.report.ExitCodes;
 import io.github.reactiveraft.tables.ServiceMessage;
 import io.github.reactiveraft.transport.rsocket.internal.PrintableText;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import tools.jackson.databind.util.RawValue;
 
@@ -31,6 +35,12 @@ public abstract class ServiceCommand extends ConnectedCommand {
 
     private static final Duration PAUSE = Duration.ofMillis(200);
 
+    /** No hold has the index 0. */
+    private static final ServiceMessage NO_EFFECT = ServiceMessage.of("{\"raft-release\":{\"hold\":0}}");
+
+    private static final Duration LAST_COMMAND_LIMIT = Duration.ofSeconds(3);
+
+    private final Set<RaftClient<?, ?, ?>> withResults = ConcurrentHashMap.newKeySet();
     private boolean hasSeveral;
     private boolean mayLackOne;
 
@@ -46,7 +56,10 @@ public abstract class ServiceCommand extends ConnectedCommand {
     }
 
     final int withService(String group, Work work) {
-        return connected(group, ServiceMessage.codecs(), client -> work.run(client, status(client)));
+        return connected(
+                group,
+                ServiceMessage.codecs(),
+                client -> droppingResults(List.of(client), () -> work.run(client, status(client))));
     }
 
     /**
@@ -81,9 +94,33 @@ public abstract class ServiceCommand extends ConnectedCommand {
                     .map(name -> connection.group(name, ServiceMessage.codecs()))
                     .toList();
             clients.forEach(ServiceCommand::status);
-            return work.applyAsInt(clients);
+            return droppingResults(clients, () -> work.applyAsInt(clients));
         };
         return onHosts(withClients, failure -> false).orElseThrow();
+    }
+
+    /** Sends a command, whose result the service will not keep when the work with this client is over. */
+    protected final Mono<ServiceMessage> submit(
+            RaftClient<ServiceMessage, ServiceMessage, ServiceMessage> client, ServiceMessage command) {
+        withResults.add(client);
+        return client.submit(command);
+    }
+
+    /**
+     * A session keeps its last result until its next command, and the log has no entry that ends a session. So each
+     * gets a last command without effect or data. If that fails, the result stays until the session times out.
+     */
+    private int droppingResults(
+            List<RaftClient<ServiceMessage, ServiceMessage, ServiceMessage>> clients, IntSupplier work) {
+        try {
+            return work.getAsInt();
+        } finally {
+            Flux.fromIterable(clients)
+                    .filter(withResults::remove)
+                    .flatMap(client -> client.submit(NO_EFFECT).onErrorComplete(RaftException.class))
+                    .take(LAST_COMMAND_LIMIT, SharedSchedulers.timers())
+                    .blockLast();
+        }
     }
 
     /** Adds the group to a JSON object, if the output has several. */
@@ -114,7 +151,7 @@ public abstract class ServiceCommand extends ConnectedCommand {
     }
 
     /** Throws {@link IllegalArgumentException} if the group runs no service. */
-    static JsonText status(RaftClient<ServiceMessage, ServiceMessage, ServiceMessage> client) {
+    protected static JsonText status(RaftClient<ServiceMessage, ServiceMessage, ServiceMessage> client) {
         ServiceMessage answer =
                 await(client.read(STATUS).onErrorMap(RaftException.Rejected.class, ServiceCommand::explained));
         try {
@@ -124,6 +161,13 @@ public abstract class ServiceCommand extends ConnectedCommand {
         } catch (IllegalArgumentException foreign) {
             throw noService(foreign);
         }
+    }
+
+    /** The elements in force, from the status. */
+    protected static Map<String, String> schemaOf(JsonText status) {
+        Map<String, String> schema = new HashMap<>();
+        status.field("schema").fields().forEach((element, text) -> schema.put(element, text.string()));
+        return schema;
     }
 
     /** No service rejects the query, so the options lead to another state machine, or have a wrong cluster name. */
@@ -159,7 +203,7 @@ public abstract class ServiceCommand extends ConnectedCommand {
     }
 
     /** The one field of an answer, whose name says how the request has ended. */
-    private static Map.Entry<String, JsonText> outcome(ServiceMessage answer) {
+    protected static Map.Entry<String, JsonText> outcome(ServiceMessage answer) {
         return new JsonText(answer.json()).fields().entrySet().iterator().next();
     }
 

@@ -67,7 +67,7 @@ public final class ServiceStatusCommand extends ServiceCommand {
         return withService(group, (client, status) -> {
             Map.Entry<String, JsonText> outcome;
             do {
-                outcome = send(() -> client.submit(command));
+                outcome = send(() -> submit(client, command));
                 if (outcome.getKey().equals("refused")) {
                     tell(PrintableText.of(describeRefusal(outcome.getValue())));
                     return ExitCodes.REFUSED;
@@ -81,7 +81,7 @@ public final class ServiceStatusCommand extends ServiceCommand {
     private void resume(String group) {
         withService(group, (client, status) -> {
             // A release that does not know the command cannot run a paused service.
-            JsonText wasPaused = result(send(() -> client.submit(Signature.message(new BuiltIn.Resume()))
+            JsonText wasPaused = result(send(() -> submit(client, Signature.message(new BuiltIn.Resume()))
                     .onErrorReturn(
                             FailureReason.UNKNOWN_BUILT_IN::isReasonOf, ServiceMessage.of("{\"result\":false}"))));
             tell(

@@ -4,9 +4,7 @@ import io.github.reactiveraft.cli.service.JsonText;
 import io.github.reactiveraft.tables.internal.json.InvalidValueException;
 import io.github.reactiveraft.tables.internal.json.StoredTypes;
 import java.time.DateTimeException;
-import java.time.Duration;
 import java.time.Instant;
-import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -18,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.core.io.JsonStringEncoder;
 
 /**
- * Turns the cells of a file into JSON, by the types of their columns. It only settles what a cell means; the
- * service checks the value. Its methods throw {@link IllegalArgumentException}.
+ * Turns the cells of a file into JSON, by the types of their columns. It only settles what a cell means; the service
+ * checks the value. Its methods throw {@link IllegalArgumentException}.
  */
 final class Cells {
 
@@ -201,8 +199,9 @@ final class Cells {
         } else if (text.startsWith("{")) {
             new JsonText(text).fields();
         } else {
-            throw new IllegalArgumentException(InvalidValueException.quoted(text)
-                    + " is no JSON: write a list as [\"a\",\"b\"], and a record or a map as {\"a\":1}; in PostgreSQL, cast it with to_json(column)");
+            throw new IllegalArgumentException(
+                    InvalidValueException.quoted(text)
+                            + " is no JSON: write a list as [\"a\",\"b\"], and a record or a map as {\"a\":1}; in PostgreSQL, cast it with to_json(column)");
         }
         return text;
     }

@@ -77,8 +77,8 @@ final class CopyText implements Records {
     private void requireNothingFollows() throws IOException {
         for (String rest = lines.next(); rest != null; rest = lines.next()) {
             if (!rest.isBlank()) {
-                throw new IllegalArgumentException(
-                        "Line " + line + " ends the rows with " + END + ", but more follows: give only those of one table");
+                throw new IllegalArgumentException("Line " + line + " ends the rows with " + END
+                        + ", but more follows: give only those of one table");
             }
         }
     }

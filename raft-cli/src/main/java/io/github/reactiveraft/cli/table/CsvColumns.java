@@ -46,7 +46,8 @@ record CsvColumns(Map<Column, Integer> positions, List<Integer> unnamed) {
      * @param needsAll whether the file may not lack a column that has a default
      * @param mayOmit whether the header may lack a column that an option names, as a line of JSON may
      */
-    static CsvColumns of(List<String> header, TableShape table, FileOptions options, boolean needsAll, boolean mayOmit) {
+    static CsvColumns of(
+            List<String> header, TableShape table, FileOptions options, boolean needsAll, boolean mayOmit) {
         Map<Column, Integer> positions = new LinkedHashMap<>();
         options.columns.forEach((name, given) -> {
             Column column = only(name, table);
@@ -95,9 +96,10 @@ record CsvColumns(Map<Column, Integer> positions, List<Integer> unnamed) {
             throw new IllegalArgumentException("The table has no columns " + unknown + ", only " + table.headers()
                     + ": match each with --column NAME=HEADER, or leave it out with --ignore-column HEADER");
         } else if (needsAll && !missing.isEmpty()) {
-            throw new IllegalArgumentException("--overwrite replaces whole rows, so they would lose "
-                    + missing.stream().map(table::headerOf).toList()
-                    + ": edit an export, which has all columns, or add these with empty cells or null for their defaults");
+            throw new IllegalArgumentException(
+                    "--overwrite replaces whole rows, so they would lose "
+                            + missing.stream().map(table::headerOf).toList()
+                            + ": edit an export, which has all columns, or add these with empty cells or null for their defaults");
         }
     }
 

@@ -36,7 +36,11 @@ record CsvLayout(int offset, int line, char separator, List<String> header, bool
 
     /** The one that gives the first row so many cells. */
     private static char separatorFor(int width, String start, String separators) {
-        int firstLineEnd = LINE_END.matcher(start).results().findFirst().map(MatchResult::start).orElse(start.length());
+        int firstLineEnd = LINE_END.matcher(start)
+                .results()
+                .findFirst()
+                .map(MatchResult::start)
+                .orElse(start.length());
         List<Character> fitting = separators
                 .chars()
                 .mapToObj(separator -> (char) separator)
@@ -114,7 +118,8 @@ record CsvLayout(int offset, int line, char separator, List<String> header, bool
 
     /** Whether the cells have spaces around them that are no part of their texts, as after ", ". */
     boolean isPadded() {
-        return isInFile && header.size() > 1
+        return isInFile
+                && header.size() > 1
                 && header.stream().skip(1).filter(cell -> !cell.isBlank()).allMatch(cell -> !cell.equals(cell.strip()));
     }
 

@@ -7,6 +7,7 @@ import de.siegmar.fastcsv.reader.CsvRecordHandler;
 import de.siegmar.fastcsv.reader.FieldMismatchStrategy;
 import de.siegmar.fastcsv.reader.FieldModifier;
 import java.io.Reader;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Iterator;
@@ -67,8 +68,10 @@ final class CsvRecords implements Records {
             nulls.stream().forEach(position -> cells.set(position, null));
             return cells;
         } catch (CsvParseException malformed) {
-            if (malformed.getCause() instanceof DialectCheck.UndecidedException undecided) {
-                throw undecided;
+            if (malformed.getCause() instanceof IllegalArgumentException ofText) {
+                throw ofText;
+            } else if (malformed.getCause() instanceof UncheckedIOException ofText) {
+                throw ofText;
             }
             // The parser counts its lines from the header, so its own message would mislead.
             throw new IllegalArgumentException(

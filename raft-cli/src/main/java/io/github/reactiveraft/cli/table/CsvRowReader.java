@@ -76,7 +76,9 @@ final class CsvRowReader implements RowReader {
         return columns.row(records.line(), table, new CsvColumns.Row() {
             @Override
             public @Nullable String json(Column column, int position) {
-                return isOfDatabase ? cells.ofDatabase(column, record.get(position)) : cells.toJson(column, text(position));
+                return isOfDatabase
+                        ? cells.ofDatabase(column, record.get(position))
+                        : cells.toJson(column, text(position));
             }
 
             @Override
@@ -128,7 +130,8 @@ final class CsvRowReader implements RowReader {
                 .anyMatch(column -> !column.isRequired() && Cells.hasEmptyValue(column.type()));
         return check == null || check.quotedEmptyLine() == 0 || !matters
                 ? Optional.empty()
-                : Optional.of("Cells such as the \"\" in line " + check.quotedEmptyLine()
-                        + " have given optional fields their defaults. If they are empty texts, use --plain; --spreadsheet turns this warning off");
+                : Optional.of(
+                        "Cells such as the \"\" in line " + check.quotedEmptyLine()
+                                + " have given optional fields their defaults. If they are empty texts, use --plain; --spreadsheet turns this warning off");
     }
 }

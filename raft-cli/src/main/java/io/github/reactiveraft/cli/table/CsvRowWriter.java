@@ -35,8 +35,9 @@ final class CsvRowWriter implements RowWriter {
             return;
         }
         all = table.columns();
-        List<Column> named =
-                options.columns.stream().map(name -> table.column(name, "--columns")).toList();
+        List<Column> named = options.columns.stream()
+                .map(name -> table.column(name, "--columns"))
+                .toList();
         try {
             List<Column> usual = out.begin(table);
             written = named.isEmpty() ? usual : named;

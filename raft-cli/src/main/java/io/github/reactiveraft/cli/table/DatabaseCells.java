@@ -101,7 +101,8 @@ final class DatabaseCells implements CellWriter {
 
     /** Without them, a cell with a backslash might be taken for NULL, or for the end of the rows. */
     private boolean needsQuotes(String cell) {
-        return cell.isEmpty() || cell.chars().anyMatch(next -> next == separator || "\"\r\n\\\uFEFF".indexOf(next) >= 0);
+        return cell.isEmpty()
+                || cell.chars().anyMatch(next -> next == separator || "\"\r\n\\\uFEFF".indexOf(next) >= 0);
     }
 
     @Override

@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 /**
  * Finds the signs that a file which would be read as a spreadsheet's is a database's: a cell that is exactly
  * {@code \N}, or both {@code ""} and bare empty cells. It gets the characters from the header on. Its methods throw
- * {@link UndecidedException}.
+ * {@link IllegalArgumentException}.
  */
 final class DialectCheck {
 
@@ -38,16 +38,6 @@ final class DialectCheck {
     private long bareEmptyLine;
 
     private boolean mayDiffer;
-
-    /** The file shows that it may be of another dialect. */
-    static final class UndecidedException extends IllegalArgumentException {
-
-        private static final long serialVersionUID = 1L;
-
-        UndecidedException(String message) {
-            super(message);
-        }
-    }
 
     DialectCheck(CsvLayout layout, CsvColumns columns) {
         this.layout = layout;
@@ -127,9 +117,10 @@ final class DialectCheck {
     private void requireNoNull(StringBuilder text) {
         if (CopyText.NULL.contentEquals(text)
                 && (!layout.isExported() || position == layout.header().indexOf(Column.EXPIRY.path()))) {
-            throw new UndecidedException("Line " + line + " has the cell \\N, which databases write for NULL: add "
-                    + "--format text for the text format of PostgreSQL's COPY, --null '\\N' for CSV with such cells, "
-                    + "or --spreadsheet if it is a text");
+            throw new IllegalArgumentException(
+                    "Line " + line + " has the cell \\N, which databases write for NULL: add "
+                            + "--format text for the text format of PostgreSQL's COPY, --null '\\N' for CSV with such cells, "
+                            + "or --spreadsheet if it is a text");
         }
     }
 
@@ -139,9 +130,10 @@ final class DialectCheck {
             bareEmptyLine = bareEmptyLine == 0 && rowHasBareEmpty ? rowLine : bareEmptyLine;
         }
         if (quotedEmptyLine > 0 && bareEmptyLine > 0) {
-            throw new UndecidedException("Line " + quotedEmptyLine + " has the cell \"\", and line " + bareEmptyLine
-                    + " a bare empty cell: add --plain if the first is an empty text and the second NULL, as in "
-                    + "PostgreSQL's CSV, or --spreadsheet if both mean the same");
+            throw new IllegalArgumentException(
+                    "Line " + quotedEmptyLine + " has the cell \"\", and line " + bareEmptyLine
+                            + " a bare empty cell: add --plain if the first is an empty text and the second NULL, as in "
+                            + "PostgreSQL's CSV, or --spreadsheet if both mean the same");
         }
         isInHeader = false;
         rowHasContent = false;

@@ -85,8 +85,9 @@ final class ExportOptions {
 
     RowWriter writer(OutputStream out, Path file) {
         String name = file.toString().toLowerCase(Locale.ROOT);
-        boolean hasCells =
-                format == null ? describeCells() || name.endsWith(".csv") || name.endsWith(".tsv") : format != RowFormat.jsonl;
+        boolean hasCells = format == null
+                ? describeCells() || name.endsWith(".csv") || name.endsWith(".tsv")
+                : format != RowFormat.jsonl;
         if (!hasCells) {
             return new JsonLinesWriter(out);
         }
@@ -94,6 +95,7 @@ final class ExportOptions {
         char between = separator == null ? usual : RowFormat.separatorOf(separator);
         Writer text = new OutputStreamWriter(out, UTF_8);
         return new CsvRowWriter(
-                isForDatabase() ? new DatabaseCells(text, between, this) : new SpreadsheetCells(text, between, this), this);
+                isForDatabase() ? new DatabaseCells(text, between, this) : new SpreadsheetCells(text, between, this),
+                this);
     }
 }

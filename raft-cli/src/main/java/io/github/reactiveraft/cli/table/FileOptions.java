@@ -30,7 +30,10 @@ final class FileOptions {
             description = "CSV: as a database writes it. \"\" is an empty text, and a bare empty cell is NULL.")
     boolean isPlain;
 
-    @Option(names = "--null", paramLabel = "TEXT", description = "Like --plain, but this bare cell is NULL, such as '\\N'.")
+    @Option(
+            names = "--null",
+            paramLabel = "TEXT",
+            description = "Like --plain, but this bare cell is NULL, such as '\\N'.")
     @Nullable
     String nullText;
 

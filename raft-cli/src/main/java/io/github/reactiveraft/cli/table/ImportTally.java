@@ -18,6 +18,10 @@ final class ImportTally {
     private final RowReader file;
     private final boolean skipsExisting;
     private final Map<Import.Verdict, Long> counts = new EnumMap<>(Import.Verdict.class);
+
+    /** Null if each bad row is printed, as it is for programs. */
+    private final @Nullable RepeatedErrors repeated;
+
     private long unknownCount;
     private long badCount;
 
@@ -47,7 +51,8 @@ final class ImportTally {
             @Nullable Long stoppedAtLine,
             @Nullable String cause) {}
 
-    ImportTally(ReportingCommand command, RowReader file, boolean skipsExisting) {
+    ImportTally(ReportingCommand command, RowReader file, boolean skipsExisting, boolean namesEachRow) {
+        this.repeated = namesEachRow ? null : new RepeatedErrors();
         this.command = command;
         this.file = file;
         this.skipsExisting = skipsExisting;
@@ -93,9 +98,11 @@ final class ImportTally {
     private void name(long line, String path, String cause) {
         badCount++;
         String field = file.nameOf(path);
-        command.print(
-                new BadRow(line, field, cause),
-                PrintableText.of("Line " + line + (field.isEmpty() ? "" : ", " + field) + ": " + cause));
+        if (repeated == null || repeated.add(line, field, cause)) {
+            command.print(
+                    new BadRow(line, field, cause),
+                    PrintableText.of("Line " + line + (field.isEmpty() ? "" : ", " + field) + ": " + cause));
+        }
     }
 
     /** Only the first stop counts. */
@@ -113,6 +120,9 @@ final class ImportTally {
     }
 
     void print(String table, boolean isDryRun) {
+        if (repeated != null) {
+            repeated.sentences().forEach(sentence -> command.print(sentence, sentence));
+        }
         Summary summary = new Summary(
                 isDryRun,
                 countOf(Import.Verdict.INSERTED),

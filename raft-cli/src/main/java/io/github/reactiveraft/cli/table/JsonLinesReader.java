@@ -4,7 +4,6 @@ import io.github.reactiveraft.cli.service.JsonText;
 import io.github.reactiveraft.tables.internal.protocol.Import;
 import io.github.reactiveraft.tables.internal.store.SortedRows;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -91,10 +90,13 @@ final class JsonLinesReader implements RowReader {
                     line, "", "a line needs the fields key and value, and may have expiresAt, but this has " + names);
         }
         try {
-            Optional<Long> expiry =
-                    names.contains(EXPIRY) ? Optional.of(expiry(values.get(names.lastIndexOf(EXPIRY)))) : Optional.empty();
+            Optional<Long> expiry = names.contains(EXPIRY)
+                    ? Optional.of(expiry(values.get(names.lastIndexOf(EXPIRY))))
+                    : Optional.empty();
             String key = values.get(names.lastIndexOf("key")).text();
-            return FileRow.of(line, new Import.Row(key, values.get(names.lastIndexOf("value")).text(), expiry));
+            return FileRow.of(
+                    line,
+                    new Import.Row(key, values.get(names.lastIndexOf("value")).text(), expiry));
         } catch (IllegalArgumentException invalid) {
             return FileRow.bad(line, EXPIRY, String.valueOf(invalid.getMessage()));
         }

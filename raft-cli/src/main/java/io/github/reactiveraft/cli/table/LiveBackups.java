@@ -8,36 +8,39 @@ import io.github.reactiveraft.cli.report.ReportingCommand;
 import io.github.reactiveraft.cli.save.PipedBackupVerifier;
 import io.github.reactiveraft.core.backup.BackupProgress;
 import io.github.reactiveraft.core.backup.internal.file.BackupReader;
+import io.github.reactiveraft.core.internal.backup.BackupHeader;
 import io.github.reactiveraft.tables.ServiceMessage;
 import io.github.reactiveraft.tables.internal.client.ShardBackup;
 import io.github.reactiveraft.tables.internal.machine.SnapshotFrames;
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import java.util.function.IntFunction;
 import java.util.function.LongConsumer;
 import java.util.stream.Stream;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
-import reactor.core.scheduler.Scheduler;
-import reactor.core.scheduler.Schedulers;
+import reactor.core.publisher.Signal;
+import reactor.core.publisher.Sinks;
 
 /** The backups of a running service's shards, as of one moment. They are read as they arrive, and never stored. */
 final class LiveBackups implements AutoCloseable {
 
     private static final int ATTEMPTS = 3;
 
-    /** For all shards together. */
-    private static final int CHUNKS_AHEAD = 32;
+    /** Of the shard whose turn it is. The others have sent only their headers. */
+    private static final int CHUNKS_AHEAD = 16;
 
     private final List<RaftClient<ServiceMessage, ServiceMessage, ServiceMessage>> shards;
-    private final List<Stream<ByteBuffer>> streams = new CopyOnWriteArrayList<>();
-    private final Map<Integer, BackupReader> readers = new ConcurrentSkipListMap<>();
+    private final Map<Integer, Begun> backups = new ConcurrentSkipListMap<>();
+
+    /** @param turn lets the chunks after the header come */
+    private record Begun(Stream<ByteBuffer> chunks, Sinks.Empty<ByteBuffer> turn) {}
 
     LiveBackups(List<RaftClient<ServiceMessage, ServiceMessage, ServiceMessage>> shards) {
         this.shards = shards;
@@ -51,10 +54,14 @@ final class LiveBackups implements AutoCloseable {
     void read(SnapshotFrames.Listener listener, LongConsumer progress) {
         openAll();
         AtomicLong byteCount = new AtomicLong();
-        for (BackupReader reader : readers.values()) {
+        for (Begun backup : backups.values()) {
+            backup.turn().emitEmpty(Sinks.EmitFailureHandler.FAIL_FAST);
             SavedService state = new SavedService(listener);
             Consumer<ByteBuffer> counter = chunk -> progress.accept(byteCount.addAndGet(chunk.remaining()));
             try {
+                BackupReader reader = new BackupReader(
+                        ReportingCommand.PIPE,
+                        PipedBackupVerifier.joined(backup.chunks().iterator()));
                 reader.read(reader.header().expectedBytes(), counter.andThen(state), BackupProgress.NONE);
             } catch (IOException broken) {
                 throw new UncheckedIOException("The rows could not be read: " + broken, broken);
@@ -66,37 +73,37 @@ final class LiveBackups implements AutoCloseable {
     /** The start of a backup has its index, so the rest of it can wait until all shards have begun. */
     private void openAll() {
         if (shards.size() == 1) {
-            open(0);
+            open(0).block();
             return;
         }
-        Scheduler threads = Schedulers.newBoundedElastic(shards.size(), ATTEMPTS, "raft-export", 1, true);
-        try {
-            for (int attempt = 1; attempt <= ATTEMPTS; attempt++) {
-                IntFunction<Mono<Long>> begin =
-                        shard -> Mono.fromSupplier(() -> open(shard)).subscribeOn(threads);
-                if (Boolean.TRUE.equals(
-                        ShardBackup.attempt(shards, begin, attempt == ATTEMPTS, SharedSchedulers.timers())
-                                .block())) {
-                    return;
-                }
-                close();
+        for (int attempt = 1; attempt <= ATTEMPTS; attempt++) {
+            if (Boolean.TRUE.equals(
+                    ShardBackup.attempt(shards, this::open, attempt == ATTEMPTS, SharedSchedulers.timers())
+                            .block())) {
+                return;
             }
-        } finally {
-            threads.dispose();
+            close();
         }
         throw new RaftException.Unavailable(
                 "The shards could not be read as of one moment, because the service is migrating, or taking a backup or long snapshots: try again, or export each shard by itself");
     }
 
-    private long open(int shard) {
-        Stream<ByteBuffer> chunks =
-                shards.get(shard).admin().takeBackup().toStream(Math.max(1, CHUNKS_AHEAD / shards.size()));
-        streams.add(chunks);
-        try {
-            BackupReader reader =
-                    new BackupReader(ReportingCommand.PIPE, PipedBackupVerifier.joined(chunks.iterator()));
-            readers.put(shard, reader);
-            return reader.header().last().index();
+    /** Begins a backup, and emits its index. The first chunk is the header. */
+    private Mono<Long> open(int shard) {
+        Sinks.One<Signal<? extends ByteBuffer>> header = Sinks.one();
+        Sinks.Empty<ByteBuffer> turn = Sinks.empty();
+        Flux<ByteBuffer> chunks = shards.get(shard).admin().takeBackup().switchOnFirst((first, all) -> {
+            header.emitValue(first, Sinks.EmitFailureHandler.FAIL_FAST);
+            return turn.asMono().concatWith(all);
+        });
+        backups.put(shard, new Begun(chunks.toStream(CHUNKS_AHEAD), turn));
+        return header.asMono().<ByteBuffer>dematerialize().single().map(first -> lastIndex(first.duplicate()));
+    }
+
+    private static long lastIndex(ByteBuffer header) {
+        try (DataInputStream in =
+                new DataInputStream(PipedBackupVerifier.joined(List.of(header).iterator()))) {
+            return BackupHeader.read(in, ReportingCommand.PIPE).last().index();
         } catch (IOException broken) {
             throw new UncheckedIOException("The rows could not be read: " + broken, broken);
         }
@@ -104,8 +111,7 @@ final class LiveBackups implements AutoCloseable {
 
     @Override
     public void close() {
-        streams.forEach(Stream::close);
-        streams.clear();
-        readers.clear();
+        backups.values().forEach(backup -> backup.chunks().close());
+        backups.clear();
     }
 }

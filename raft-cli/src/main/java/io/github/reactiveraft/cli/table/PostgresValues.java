@@ -1,14 +1,12 @@
 package io.github.reactiveraft.cli.table;
 
 import io.github.reactiveraft.tables.internal.json.InvalidValueException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.StringJoiner;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
@@ -35,7 +33,8 @@ final class PostgresValues {
         Matcher parts = COLLECTION.matcher(type);
         // A sorted set names the fields of its records as well.
         return parts.matches()
-                ? Optional.of(Objects.requireNonNullElse(parts.group(1), parts.group(2)).replaceFirst("^([^<(]*)\\(.*", "$1"))
+                ? Optional.of(Objects.requireNonNullElse(parts.group(1), parts.group(2))
+                        .replaceFirst("^([^<(]*)\\(.*", "$1"))
                 : Optional.empty();
     }
 
@@ -80,7 +79,10 @@ final class PostgresValues {
             char next = array.charAt(i);
             if (isEscaped || next == '\\') {
                 isEscaped = !isEscaped;
-            } else if (next == '"' && !isInQuotes && depth == 0 && !array.substring(start, i).isBlank()) {
+            } else if (next == '"'
+                    && !isInQuotes
+                    && depth == 0
+                    && !array.substring(start, i).isBlank()) {
                 throw noArray(array);
             } else if (next == '"' || isInQuotes) {
                 isInQuotes ^= next == '"';
@@ -99,8 +101,9 @@ final class PostgresValues {
     }
 
     private static IllegalArgumentException noArray(String cell) {
-        return new IllegalArgumentException(InvalidValueException.quoted(cell)
-                + " is no list of this field's type: write it as [\"a\",\"b\"]; in PostgreSQL, cast it with to_json(column)");
+        return new IllegalArgumentException(
+                InvalidValueException.quoted(cell)
+                        + " is no list of this field's type: write it as [\"a\",\"b\"]; in PostgreSQL, cast it with to_json(column)");
     }
 
     /** An element of an array, in quotes. */
@@ -109,7 +112,9 @@ final class PostgresValues {
     }
 
     static String byteaToBase64(String cell) {
-        if (!cell.startsWith(HEX_START) || cell.length() % 2 != 0 || !cell.chars().skip(2).allMatch(HexFormat::isHexDigit)) {
+        if (!cell.startsWith(HEX_START)
+                || cell.length() % 2 != 0
+                || !cell.chars().skip(2).allMatch(HexFormat::isHexDigit)) {
             throw new IllegalArgumentException(InvalidValueException.quoted(cell)
                     + " is no bytea in hexadecimal digits: in PostgreSQL, cast it with '\\x' || encode(column, 'hex')");
         }
@@ -134,13 +139,15 @@ final class PostgresValues {
         boolean hasDate = parts.group(1) != null || parts.group(2) != null || parts.group(3) != null;
         if (type.equals("Period")) {
             if (parts.group(5) != null && !cell.equals("00:00:00")) {
-                throw new IllegalArgumentException(InvalidValueException.quoted(cell)
-                        + " has hours, minutes or seconds, which a Period cannot hold: to drop them in PostgreSQL, cast it with column::interval day");
+                throw new IllegalArgumentException(
+                        InvalidValueException.quoted(cell)
+                                + " has hours, minutes or seconds, which a Period cannot hold: to drop them in PostgreSQL, cast it with column::interval day");
             }
             return "P" + count(parts, 1) + "Y" + count(parts, 2) + "M" + count(parts, 3) + "D";
         } else if (hasDate) {
-            throw new IllegalArgumentException(InvalidValueException.quoted(cell)
-                    + " has days or months, whose lengths vary: to count them as 24 hours and 30 days in PostgreSQL, cast it with (extract(epoch FROM column) || ' s')::interval");
+            throw new IllegalArgumentException(
+                    InvalidValueException.quoted(cell)
+                            + " has days or months, whose lengths vary: to count them as 24 hours and 30 days in PostgreSQL, cast it with (extract(epoch FROM column) || ' s')::interval");
         }
         return parts.group(4) + "PT" + parts.group(5) + "H" + parts.group(6) + "M" + parts.group(7) + "S";
     }

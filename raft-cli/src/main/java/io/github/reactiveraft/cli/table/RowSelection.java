@@ -33,7 +33,40 @@ final class RowSelection implements SnapshotFrames.Listener {
     private String shard = "";
 
     /** Each list has the first parts of a key, as an operator types them. */
-    record Range(List<String> prefix, List<String> from, List<String> before) {}
+    record Range(List<String> prefix, List<String> from, List<String> before) {
+
+        KeyRange keys(KeyLayout layout) {
+            KeyRange keys = KeyRange.ALL.withPrefix(bytes(layout, prefix)).from(bytes(layout, from));
+            return before.isEmpty() ? keys : keys.before(bytes(layout, before));
+        }
+
+        /** The first parts that all its keys have. */
+        List<String> sharedParts() {
+            int count = 0;
+            while (count < Math.min(from.size(), before.size())
+                    && from.get(count).equals(before.get(count))) {
+                count++;
+            }
+            return count > prefix.size() ? from.subList(0, count) : prefix;
+        }
+
+        private static byte[] bytes(KeyLayout layout, List<String> parts) {
+            return layout.prefix(json(layout, parts).stream()
+                    .map(part -> part.getBytes(UTF_8))
+                    .toList());
+        }
+
+        static List<String> json(KeyLayout layout, List<String> parts) {
+            List<String> json = new ArrayList<>();
+            for (String part : parts) {
+                boolean isRecord = json.size() < layout.fields().size()
+                        && layout.fields().get(json.size()).isRecord();
+                // Numbers and booleans are also read from strings.
+                json.add(isRecord ? Cells.checkedJson(part) : Cells.quoted(part));
+            }
+            return json;
+        }
+    }
 
     RowSelection(String name, Range range, RowWriter writer) {
         this.name = name;
@@ -46,24 +79,12 @@ final class RowSelection implements SnapshotFrames.Listener {
         Map<String, String> schema = header.schema().stored();
         TableShape shape = TableShape.of(name, schema, header.schema().retired());
         table = shape;
-        keys = KeyRange.ALL.withPrefix(bytes(shape.keys(), range.prefix())).from(bytes(shape.keys(), range.from()));
-        keys = range.before().isEmpty() ? keys : keys.before(bytes(shape.keys(), range.before()));
+        keys = range.keys(shape.keys());
         expiredUpTo = header.expiredUpTo();
         time = Math.max(time, header.position().time());
         shard = schema.getOrDefault("raft-shard", "all");
         migrations.addAll(header.migrating().names());
         writer.begin(shape);
-    }
-
-    private static byte[] bytes(KeyLayout layout, List<String> parts) {
-        List<byte[]> json = new ArrayList<>();
-        for (String part : parts) {
-            boolean isRecord = json.size() < layout.fields().size()
-                    && layout.fields().get(json.size()).isRecord();
-            // Numbers and booleans are also read from strings.
-            json.add((isRecord ? Cells.checkedJson(part) : Cells.quoted(part)).getBytes(UTF_8));
-        }
-        return layout.prefix(json);
     }
 
     @Override

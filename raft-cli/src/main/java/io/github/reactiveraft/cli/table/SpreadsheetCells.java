@@ -89,8 +89,10 @@ final class SpreadsheetCells implements CellWriter {
     @Override
     public Optional<String> warning() {
         return Optional.ofNullable(multiplied)
-                .map(number -> "A spreadsheet with decimal commas may read " + number + " as " + number.replace(".", "")
-                        + ". For such a one, export with --decimal-separator , and for others with --decimal-separator .");
+                .map(
+                        number -> "A spreadsheet with decimal commas may read " + number + " as "
+                                + number.replace(".", "")
+                                + ". For such a one, export with --decimal-separator , and for others with --decimal-separator .");
     }
 
     @Override

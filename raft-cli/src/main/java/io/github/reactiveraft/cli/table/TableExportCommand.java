@@ -1,5 +1,9 @@
 package io.github.reactiveraft.cli.table;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.github.reactiveraft.api.RaftClient;
+import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.cli.backup.BackupManifest;
 import io.github.reactiveraft.cli.backup.SavedService;
 import io.github.reactiveraft.cli.report.ExitCodes;
@@ -9,6 +13,13 @@ import io.github.reactiveraft.cli.terminal.ExactText;
 import io.github.reactiveraft.cli.terminal.Terminal;
 import io.github.reactiveraft.core.Backups;
 import io.github.reactiveraft.core.backup.Backup;
+import io.github.reactiveraft.tables.ServiceMessage;
+import io.github.reactiveraft.tables.internal.json.KeyLayout;
+import io.github.reactiveraft.tables.internal.json.TypeMapper;
+import io.github.reactiveraft.tables.internal.machine.RowExcerpt;
+import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
+import io.github.reactiveraft.tables.internal.protocol.Signature;
+import io.github.reactiveraft.tables.internal.store.KeyRange;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -19,7 +30,10 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -32,10 +46,12 @@ import picocli.CommandLine.Parameters;
         name = "export",
         description =
                 "Writes the rows of a table as JSON Lines, CSV or PostgreSQL's text format, from all shards and as of one moment. It reads a running service, which needs the role admin, or a backup.",
-        footer = "It holds one row at a time. A row has a key of up to 4 KiB, and a value of up to 1 MiB of JSON.")
+        footer =
+                "Its heap does not grow with the table. A row has a key of up to 4 KiB, and a value of up to 1 MiB of JSON.")
 final class TableExportCommand extends ServiceCommand {
 
     private static final int PROGRESS_BYTES = 32 << 20;
+    private static final int MOST_ROWS_IN_A_READ = 10_000;
 
     @Parameters(index = "0", paramLabel = "TABLE", converter = ExactText.class, description = "The table's name.")
     private String table = "";
@@ -103,10 +119,53 @@ final class TableExportCommand extends ServiceCommand {
                             file -> SavedService.read(file, rows, progress("Exporting " + file.group()))));
         }
         return withShards(shards -> export(shards.size(), rows -> {
+            Optional<RowExcerpt> excerpt = inOneRead(shards);
+            if (excerpt.isPresent()) {
+                rows.onHeader(excerpt.get().header().orElseThrow());
+                excerpt.get().rows().forEach(row -> rows.onRow(table, row.key(), row.value(), row.expiresAt()));
+                return;
+            }
             try (LiveBackups backups = new LiveBackups(shards)) {
                 backups.read(rows, byteCount -> tellProgress(rows, byteCount));
             }
         }));
+    }
+
+    private RowSelection.Range range() {
+        return new RowSelection.Range(parts, from, before);
+    }
+
+    /** All rows of the range, if one shard has them and can answer with them. Otherwise it takes snapshots. */
+    private Optional<RowExcerpt> inOneRead(List<RaftClient<ServiceMessage, ServiceMessage, ServiceMessage>> shards) {
+        List<String> shared = range().sharedParts();
+        if (shards.size() > 1 && shared.isEmpty()) {
+            return Optional.empty();
+        }
+        Map<String, String> schema = schemaOf(status(shards.get(0)));
+        if (!TableShape.isIn(schema, table)) {
+            return Optional.empty();
+        }
+        KeyLayout layout = TableShape.of(table, schema, Set.of()).keys();
+        KeyRange keys = range().keys(layout);
+        String prefix = "[" + String.join(",", RowSelection.Range.json(layout, shared)) + "]";
+        ServiceMessage query = Signature.message(
+                new BuiltIn.GetRows(table, prefix, Optional.of(keys.from()), keys.before(), MOST_ROWS_IN_A_READ, true));
+        Optional<RowExcerpt> first = excerpt(shards.get(0), query);
+        Optional<Integer> owner = shards.size() == 1 ? Optional.of(0) : first.flatMap(RowExcerpt::owner);
+        return owner.flatMap(shard -> shard == 0 ? first : excerpt(shards.get(shard), query))
+                .filter(found -> found.header().isPresent());
+    }
+
+    /** Empty if the member is migrating, or rejects the query, as one does that does not know it. */
+    private static Optional<RowExcerpt> excerpt(
+            RaftClient<ServiceMessage, ServiceMessage, ServiceMessage> shard, ServiceMessage query) {
+        return shard.read(query)
+                .onErrorComplete(RaftException.Rejected.class)
+                .blockOptional()
+                .map(answer -> outcome(answer))
+                .filter(outcome -> outcome.getKey().equals("result"))
+                .map(outcome -> (RowExcerpt) TypeMapper.of(RowExcerpt.class)
+                        .decode(outcome.getValue().text().getBytes(UTF_8)));
     }
 
     private void tellProgress(RowSelection rows, long byteCount) {
@@ -208,7 +267,7 @@ final class TableExportCommand extends ServiceCommand {
 
     private RowSelection write(OutputStream out, Consumer<RowSelection> source) {
         RowWriter writer = options.writer(out, output);
-        RowSelection rows = new RowSelection(table, new RowSelection.Range(parts, from, before), writer);
+        RowSelection rows = new RowSelection(table, range(), writer);
         source.accept(rows);
         writer.flush();
         writer.warnings().forEach(this::tell);

@@ -71,6 +71,7 @@ final class TableImportCommand extends ServiceCommand {
     @Mixin
     private FileOptions options = new FileOptions();
 
+    private final Interruption interruption = new Interruption();
     private final AtomicBoolean hasToldOfOverload = new AtomicBoolean();
     private long toldRows;
     private long toldBytes;
@@ -81,8 +82,11 @@ final class TableImportCommand extends ServiceCommand {
             throw new IllegalArgumentException("Give either --overwrite or --skip-existing, not both");
         }
         options.requireConsistent();
-        try (InputStream content = path.equals(PIPE) ? program(Terminal.class).in() : Files.newInputStream(path);
-                TextInput input = new TextInput(content, options.encoding, isFile() ? path : null)) {
+        try (interruption;
+                InputStream content =
+                        path.equals(PIPE) ? program(Terminal.class).in() : Files.newInputStream(path);
+                TextInput input =
+                        new TextInput(interruption.bounded(content), options.encoding, isFile() ? path : null)) {
             return withShards(shards -> importInto(shards, input));
         } catch (NoSuchFileException missing) {
             throw new UncheckedIOException("There is no file " + path, missing);
@@ -93,11 +97,14 @@ final class TableImportCommand extends ServiceCommand {
 
     /** Whether it can be read twice. On some systems, a name such as /dev/stdin shares its position with the first. */
     private boolean isFile() {
-        return !path.equals(PIPE) && !path.startsWith("/dev/fd") && !path.endsWith("stdin") && Files.isRegularFile(path);
+        return !path.equals(PIPE)
+                && !path.startsWith("/dev/fd")
+                && !path.endsWith("stdin")
+                && Files.isRegularFile(path);
     }
 
     private int importInto(List<RaftClient<ServiceMessage, ServiceMessage, ServiceMessage>> clients, TextInput input) {
-        RowSender.Shards shards = (shard, request) -> submit(clients.get(shard), request);
+        RowSender.Shards shards = (shard, request) -> answerTo(request, clients.get(shard));
         Import empty = new Import(
                 table,
                 List.of(),
@@ -111,15 +118,19 @@ final class TableImportCommand extends ServiceCommand {
         ExecutorService threads = Executors.newCachedThreadPool();
         try (SeenHashes seen = new SeenHashes()) {
             TableShape shape = TableShape.of(table, schemas.get(0), Set.of());
-            RowReader file = readerOf(input, shape);
-            ImportTally tally = new ImportTally(this, file, skipsExisting);
+            interruption.catchSignals();
+            RowReader file = readerUnlessInterrupted(input, shape);
+            ImportTally tally = new ImportTally(this, file, skipsExisting, isJsonWanted());
             long size = isFile() ? Files.size(path) : 0;
             Optional<RaftException> failure = new ImportRun(
                             file, shape.keys(), new RowSender(empty, clients.size(), shards, threads), tally, seen)
                     .run(maxBadCount, rowCount -> tellProgress(rowCount, input.byteCount(), size));
             tally.print(table, isDryRun);
             file.warning().ifPresent(this::tell);
-            return failure.map(TableImportCommand::exitCode)
+            return interruption
+                    .exitCode()
+                    .filter(any -> tally.isStopped())
+                    .or(() -> failure.map(TableImportCommand::exitCode))
                     .orElse(tally.isStopped() || tally.badCount() > 0 ? ExitCodes.REFUSED : ExitCodes.DONE);
         } catch (IOException unreadable) {
             throw new UncheckedIOException("Cannot read " + path + ": " + unreadable, unreadable);
@@ -128,9 +139,10 @@ final class TableImportCommand extends ServiceCommand {
         }
     }
 
-    private Import.Answer submit(RaftClient<ServiceMessage, ServiceMessage, ServiceMessage> client, Import request) {
+    private Import.Answer answerTo(Import request, RaftClient<ServiceMessage, ServiceMessage, ServiceMessage> client) {
         ServiceMessage command = Signature.message(request);
-        JsonText answer = result(send(() -> client.submit(command)
+        JsonText answer = result(send(() -> interruption
+                .bounded(submit(client, command))
                 .onErrorMap(
                         FailureReason.UNKNOWN_BUILT_IN::isReasonOf,
                         older -> new RaftException.Rejected(
@@ -154,6 +166,20 @@ final class TableImportCommand extends ServiceCommand {
         }
         return Mono.just(
                 ServiceMessage.of("{\"unavailable\":" + Cells.quoted(String.valueOf(refusal.getMessage())) + "}"));
+    }
+
+    /** An import that is interrupted before its first row has a summary too. */
+    private RowReader readerUnlessInterrupted(TextInput input, TableShape shape) throws IOException {
+        try {
+            return readerOf(input, shape);
+        } catch (IllegalArgumentException unreadable) {
+            if (interruption.exitCode().isEmpty()) {
+                throw unreadable;
+            }
+            return () -> {
+                throw new IllegalArgumentException(Interruption.TEXT, unreadable);
+            };
+        }
     }
 
     private RowReader readerOf(TextInput input, TableShape shape) throws IOException {

@@ -12,7 +12,6 @@ import io.github.reactiveraft.cli.terminal.ExactText;
 import io.github.reactiveraft.tables.ServiceMessage;
 import io.github.reactiveraft.transport.rsocket.internal.PrintableText;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -101,9 +100,8 @@ final class TableLsCommand extends ServiceCommand {
 
     /** The status does not describe a table that is not in force yet, so its rows stay as they are stored. */
     private static UnaryOperator<String> completion(String name, JsonText status) {
-        Map<String, String> schema = new HashMap<>();
-        status.field("schema").fields().forEach((element, text) -> schema.put(element, text.string()));
-        if (!schema.containsKey("table " + name)) {
+        Map<String, String> schema = schemaOf(status);
+        if (!TableShape.isIn(schema, name)) {
             return UnaryOperator.identity();
         }
         TableShape shape = TableShape.of(name, schema, Set.of());

@@ -15,6 +15,10 @@ record TableShape(String name, KeyLayout keys, String valueType, StoredTypes typ
     private static final String TABLE = "table ";
     private static final String ARROW = " -> ";
 
+    static boolean isIn(Map<String, String> schema, String name) {
+        return schema.containsKey(TABLE + name);
+    }
+
     /** Throws {@link IllegalArgumentException} if the schema has no such table. */
     static TableShape of(String name, Map<String, String> schema, Set<String> retired) {
         String description = schema.get(TABLE + name);

@@ -30,6 +30,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.StringJoiner;
 import java.util.stream.Stream;
@@ -228,9 +229,14 @@ final class QueryRunner {
             throw new InvalidValueException("The limit must be at least 1, but is " + asked.limit());
         }
         KeyParts parts = table.keys().parts();
-        KeyRange range = KeyRange.ALL.withPrefix(parts.prefix(Json.read(Json.utf8(asked.prefix()), parts::read)));
+        List<Object> prefix = Json.read(Json.utf8(asked.prefix()), parts::read);
+        KeyRange range = KeyRange.ALL.withPrefix(parts.prefix(prefix));
         range = asked.from().map(range::from).orElse(range);
         range = asked.before().map(range::before).orElse(range);
+        if (asked.isForExport()) {
+            Optional<Integer> owner = state.definition().scopeOfShard().ownerOfRange(table, prefix);
+            return result(RowExcerpt.of(state.header(), state.data(table).select(range), asked.limit(), owner));
+        }
         StringJoiner rows = new StringJoiner(
                 ",", "{\"head\":" + Json.text(json(head(Changes.tableTopic(table.name())))) + ",\"rows\":[", "]");
         String next = "";

@@ -236,6 +236,7 @@ public final class BuiltIn {
      *
      * @param prefix a JSON array with the first parts of the keys, as a string
      * @param from the {@code next} of the page before
+     * @param isForExport whether the answer has all that a snapshot would tell about the rows instead
      */
     @StoredAs("raft-rows")
     public record GetRows(
@@ -243,8 +244,14 @@ public final class BuiltIn {
             @Default("[]") String prefix,
             Optional<byte[]> from,
             Optional<byte[]> before,
-            @Default("1000") int limit)
-            implements Query<Void> {}
+            @Default("1000") int limit,
+            @Default("false") boolean isForExport)
+            implements Query<Void> {
+
+        public GetRows(String table, String prefix, Optional<byte[]> from, Optional<byte[]> before, int limit) {
+            this(table, prefix, from, before, limit, false);
+        }
+    }
 
     /** A page, and the key with which the next one begins, if there is one. */
     public record Rows<K, V>(Head head, List<Row<K, V>> rows, Optional<byte[]> next) {}

@@ -3,6 +3,7 @@ package io.github.reactiveraft.tables.internal.schema;
 import io.github.reactiveraft.tables.internal.json.KeyParts;
 import io.github.reactiveraft.tables.internal.json.RowShardKey;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +41,14 @@ public record ShardScope(Sharding sharding, int shard, boolean isKeyed) {
     public int ownerOf(TableDefinition table, Object key) {
         RowShardKey shardKey = keyOf(table);
         return shardKey == null ? shard : shardKey.shardOf(key, sharding.count());
+    }
+
+    /** The shard that has all rows whose keys begin with these parts; empty if any may have some. */
+    public Optional<Integer> ownerOfRange(TableDefinition table, List<Object> prefix) {
+        return Optional.ofNullable(keyOf(table))
+                .flatMap(key -> key.shardOf(null, prefix, sharding.count()).stream()
+                        .boxed()
+                        .findFirst());
     }
 
     public void requireRow(TableDefinition table, Object key) {

@@ -24,6 +24,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.core.publisher.Signal;
 
 /** Sends an operator's requests, each once. Unlike other calls, they outlast a change of the leader. */
 final class OperatorCalls {
@@ -83,8 +84,16 @@ final class OperatorCalls {
                         .flatMapMany(open -> open.socket()
                                 .requestStream(requests.payload(request))
                                 .map(OperatorCalls::data))
-                        .limitRate(BACKUP_DEMAND)
+                        .switchOnFirst((header, all) -> header.hasValue() ? restOnDemand(header, all) : all)
                         .onErrorMap(failure -> failed(target, operation, failure))));
+    }
+
+    /**
+     * Nothing is sent ahead for a subscriber that has asked only for the header, as one may that begins many backups.
+     */
+    private static Flux<Bytes> restOnDemand(Signal<? extends Bytes> header, Flux<Bytes> all) {
+        Mono<Bytes> demand = Mono.create(sink -> sink.onRequest(count -> sink.success()));
+        return Flux.concat(Mono.justOrEmpty(header.get()), demand, all.skip(1).limitRate(BACKUP_DEMAND));
     }
 
     private static ClientRequest request(Operation operation, @Nullable NodeId node) {
