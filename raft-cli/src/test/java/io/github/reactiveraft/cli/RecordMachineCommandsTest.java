@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -39,11 +40,12 @@ class RecordMachineCommandsTest extends HostFixture {
     // snippet: rows
     record Line(String key, Lot value) {}
 
-    record LinesAfter(String key) implements Query<List<Line>> {}
+    record LinesAfter(Optional<String> key) implements Query<List<Line>> {}
 
     static List<Line> linesAfter(LinesAfter after, State state) {
         return state.lots().entrySet().stream()
-                .dropWhile(lot -> lot.getKey().compareTo(after.key()) <= 0)
+                .dropWhile(lot -> after.key().isPresent()
+                        && lot.getKey().compareTo(after.key().get()) <= 0)
                 .limit(1_000)
                 .map(lot -> new Line(lot.getKey(), lot.getValue()))
                 .toList();
@@ -53,11 +55,11 @@ class RecordMachineCommandsTest extends HostFixture {
         Codec<Line> json = JsonCodec.of(Line.class);
         Files.write(
                 file,
-                client.read(new LinesAfter(""))
+                client.read(new LinesAfter(Optional.empty()))
                         .expand(page -> page.isEmpty()
                                 ? Mono.empty()
-                                : client.read(
-                                        new LinesAfter(page.get(page.size() - 1).key())))
+                                : client.read(new LinesAfter(
+                                        Optional.of(page.get(page.size() - 1).key()))))
                         .flatMapIterable(page -> page)
                         .map(line -> new String(json.encode(line), StandardCharsets.UTF_8))
                         .toIterable());
@@ -92,14 +94,15 @@ class RecordMachineCommandsTest extends HostFixture {
         Flux.range(0, 1_200)
                 .flatMap(n -> old.submit(new Put(new Lot("lot " + n, n))))
                 .blockLast(LIMIT);
+        old.submit(new Put(new Lot("", 0))).block(LIMIT);
 
         export(old, root.resolve("lots.jsonl"));
         raft("groups create auction --kind auction --replicas 1").done();
 
         assertThat(raft("table import lots DIR/lots.jsonl --group auction").done())
-                .contains("1200 inserted");
+                .contains("1201 inserted");
         assertThat(raft("table export lots --group auction").done().lines())
-                .hasSize(1_200)
+                .hasSize(1_201)
                 .contains("{\"key\":\"lot 7\",\"value\":{\"name\":\"lot 7\",\"price\":7},\"expiresAt\":null}");
     }
 
