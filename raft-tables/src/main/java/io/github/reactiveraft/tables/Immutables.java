@@ -44,7 +44,10 @@ public final class Immutables {
         return sorted.orElseGet(() -> OrderedPSet.from(set).plus(element));
     }
 
-    /** Returns a sorted copy of a sorted set that has this element. Records need not be {@link Comparable}. */
+    /**
+     * Returns a copy of a sorted set that has this element. Like a set of the state, it has the order of keys, and
+     * ignores any comparator or {@link Comparable}.
+     */
     public static <E> SortedSet<E> withSorted(SortedSet<E> set, E element) {
         return FrozenSortedSet.plus(set, element);
     }
@@ -63,7 +66,7 @@ public final class Immutables {
                 : OrderedPSet.from(set).minus(element);
     }
 
-    /** Returns a sorted copy of a sorted set that lacks this element. */
+    /** Returns a copy of a sorted set that lacks this element, in the order of {@link #withSorted}. */
     public static <E> SortedSet<E> withoutSorted(SortedSet<E> set, E element) {
         return FrozenSortedSet.minus(set, element);
     }

@@ -108,6 +108,30 @@ class SortedSetTest {
                 .containsExactlyElementsOf(IN_ORDER);
     }
 
+    enum Urgency {
+        URGENT {},
+        LOW
+    }
+
+    record Reversed(int number) implements Comparable<Reversed> {
+
+        @Override
+        public int compareTo(Reversed other) {
+            return Integer.compare(other.number, number);
+        }
+    }
+
+    @Test
+    void copyHasTheStoredOrderWhateverOrderTheSetHad() {
+        SortedSet<Urgency> urgent = Immutables.withSorted(Collections.emptySortedSet(), Urgency.URGENT);
+        assertThat(Immutables.withSorted(urgent, Urgency.LOW)).containsExactly(Urgency.LOW, Urgency.URGENT);
+
+        SortedSet<Reversed> own = new TreeSet<>(List.of(new Reversed(1), new Reversed(3)));
+        assertThat(Immutables.withSorted(own, new Reversed(2)))
+                .containsExactly(new Reversed(1), new Reversed(2), new Reversed(3));
+        assertThat(Immutables.withoutSorted(own, new Reversed(2))).containsExactly(new Reversed(1), new Reversed(3));
+    }
+
     @Test
     void plainCopyOfASortedSetIgnoresItsComparator() {
         SortedSet<String> names = new TreeSet<>(Comparator.comparing(String::length));

@@ -1,7 +1,6 @@
 package io.github.reactiveraft.tables.internal.json;
 
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.SortedSet;
 import org.pcollections.TreePSet;
@@ -14,28 +13,41 @@ public final class FrozenSortedSet<E> extends FrozenSet<E> implements SortedSet<
         super(map);
     }
 
-    /**
-     * A copy of any sorted set with one more element. Records that have no order of their own get that of keys, so that
-     * an empty set can take its first one.
-     */
+    /** A copy of any sorted set with one more element, in the order in which it is stored. */
     public static <E> SortedSet<E> plus(SortedSet<E> set, E element) {
         if (set instanceof FrozenSortedSet<E> frozen) {
             return new FrozenSortedSet<>(frozen.map()
                     .with(element, true)
                     .orElseThrow(
                             () -> new InvalidValueException("an element of a SortedSet, or a part of it, is null")));
-        } else if (set.isEmpty() && set.comparator() == null && !(element instanceof Comparable)) {
-            return TreePSet.singleton(FrozenSortedSet::compareAsKeys, element);
         }
-        return TreePSet.fromSortedSet(set).plus(element);
+        return inKeyOrder(set).plus(element);
     }
 
-    private static <E> int compareAsKeys(E one, E other) {
-        if (one == other) {
-            return 0;
+    private static <E> TreePSet<E> inKeyOrder(SortedSet<E> set) {
+        return set.comparator() instanceof KeyOrder ? TreePSet.fromSortedSet(set) : TreePSet.from(new KeyOrder(), set);
+    }
+
+    /** For a set that was never stored, so that only its elements tell their type. */
+    private static final class KeyOrder implements Comparator<Object> {
+
+        private static final ClassValue<KeyFormat> FORMATS = new ClassValue<>() {
+            @Override
+            protected KeyFormat computeValue(Class<?> type) {
+                return KeyType.format(TypeMapper.of(type), "the element of a SortedSet", 0);
+            }
+        };
+
+        @Override
+        @SuppressWarnings("ReferenceEquality") // A single element needs no order.
+        public int compare(Object one, Object other) {
+            if (one == other) {
+                return 0;
+            }
+            KeyFormat keys =
+                    FORMATS.get(one instanceof Enum<?> constant ? constant.getDeclaringClass() : one.getClass());
+            return Arrays.compareUnsigned(keys.encode(one), keys.encode(other));
         }
-        KeyFormat keys = KeyType.format(TypeMapper.of(one.getClass()), "the element of a SortedSet", 0);
-        return Arrays.compareUnsigned(keys.encode(one), keys.encode(other));
     }
 
     /** A copy of any sorted set without an element. */
@@ -43,9 +55,7 @@ public final class FrozenSortedSet<E> extends FrozenSet<E> implements SortedSet<
         if (set instanceof FrozenSortedSet<E> frozen) {
             return new FrozenSortedSet<>(frozen.map().without(element));
         }
-        return set.isEmpty()
-                ? Collections.emptySortedSet()
-                : TreePSet.fromSortedSet(set).minus(element);
+        return inKeyOrder(set).minus(element);
     }
 
     @Override
