@@ -51,6 +51,7 @@ import org.springframework.core.env.Environment;
     ClientRegistrar.class,
     ServiceConfiguration.class,
     ErrorConfiguration.class,
+    UnansweredErrors.class,
     // First, because the next one wraps the handlers of return values that are there.
     EventStreamConfiguration.class,
     IdempotencyConfiguration.class,

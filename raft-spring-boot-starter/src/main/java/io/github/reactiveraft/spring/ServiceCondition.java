@@ -6,12 +6,8 @@ import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.tables.RecordClient;
 import io.github.reactiveraft.tables.ServiceClient;
 import java.util.List;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.NoSuchBeanDefinitionException;
-import org.springframework.beans.factory.annotation.AnnotatedBeanDefinition;
-import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 import org.springframework.context.annotation.ConditionContext;
@@ -19,7 +15,6 @@ import org.springframework.context.annotation.ConfigurationCondition;
 import org.springframework.core.annotation.Order;
 import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
-import org.springframework.util.ClassUtils;
 
 /** Whether the cluster runs a service. */
 class ServiceCondition implements ConfigurationCondition {
@@ -32,59 +27,35 @@ class ServiceCondition implements ConfigurationCondition {
 
     @Override
     public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
-        return matches(new StateMachineBeanFinder(requireNonNull(context.getBeanFactory()), context.getEnvironment()));
+        Environment environment = context.getEnvironment();
+        return matches(new StateMachineBeanFinder(requireNonNull(context.getBeanFactory()), environment), environment);
     }
 
-    boolean matches(StateMachineBeanFinder machine) {
+    boolean matches(StateMachineBeanFinder machine, Environment environment) {
         return machine.runsService();
     }
 
     /**
      * Or a record machine, whose errors get the same answers. An application that makes the state machine itself may
-     * have its own answers in a place that an advice would come before. It keeps them, unless it asks for these.
+     * have its own answers in a place that an advice would come before, so it must ask for these.
      */
     static final class OrRecords extends ServiceCondition {
 
-        /** By name, because each needs a library. */
-        private static final List<String> ERROR_HANDLERS = List.of(
-                "jakarta.servlet.Filter",
-                "org.springframework.boot.web.servlet.AbstractFilterRegistrationBean",
-                "org.springframework.web.server.WebFilter",
-                "org.springframework.web.server.WebExceptionHandler",
-                "org.springframework.web.servlet.HandlerExceptionResolver",
-                "org.springframework.boot.web.reactive.error.ErrorAttributes",
-                "org.springframework.boot.web.servlet.error.ErrorAttributes",
-                "org.springframework.boot.web.servlet.error.ErrorController",
-                "org.springframework.boot.webflux.error.ErrorAttributes",
-                "org.springframework.boot.webmvc.error.ErrorAttributes",
-                "org.springframework.boot.webmvc.error.ErrorController");
-
-        private static final Pattern OF_FRAMEWORK = Pattern.compile(
-                "org\\.springframework\\..*|io\\.github\\.reactiveraft\\.spring\\.\\w+Configuration(\\$.*)?");
-
         @Override
-        public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
-            ConfigurableListableBeanFactory beans = requireNonNull(context.getBeanFactory());
-            Environment environment = context.getEnvironment();
-            StateMachineBeanFinder machine = new StateMachineBeanFinder(beans, environment);
+        boolean matches(StateMachineBeanFinder machine, Environment environment) {
             return machine.runsService()
                     || machine.isRecordBean()
                     || (machine.runsRecords()
-                            && EnabledProperties.isOn(
-                                    environment, "raft.web.problem-details", !mayAnswerErrors(beans)));
+                            && EnabledProperties.isOn(environment, "raft.web.problem-details", false));
         }
+    }
 
-        private static boolean mayAnswerErrors(ConfigurableListableBeanFactory beans) {
-            ClassLoader loader = beans.getBeanClassLoader();
-            return ERROR_HANDLERS.stream()
-                    .filter(type -> ClassUtils.isPresent(type, loader))
-                    .flatMap(type -> Stream.of(
-                            beans.getBeanNamesForType(ClassUtils.resolveClassName(type, loader), true, false)))
-                    .anyMatch(bean -> !(beans.containsBeanDefinition(bean)
-                            && beans.getBeanDefinition(bean) instanceof AnnotatedBeanDefinition declared
-                            && OF_FRAMEWORK
-                                    .matcher(declared.getMetadata().getClassName())
-                                    .matches()));
+    /** Instead, a record machine whose errors are left to the application. */
+    static final class OwnRecordMachine extends ServiceCondition {
+
+        @Override
+        boolean matches(StateMachineBeanFinder machine, Environment environment) {
+            return !new OrRecords().matches(machine, environment) && machine.runsRecords();
         }
     }
 
@@ -95,7 +66,7 @@ class ServiceCondition implements ConfigurationCondition {
     static final class OrRecordBean extends ServiceCondition {
 
         @Override
-        boolean matches(StateMachineBeanFinder machine) {
+        boolean matches(StateMachineBeanFinder machine, Environment environment) {
             return machine.runsService() || machine.isRecordBean();
         }
     }

@@ -1,7 +1,6 @@
 package io.github.reactiveraft.spring;
 
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -36,10 +35,8 @@ final class WebFluxErrors implements WebFilter, HandlerResultHandler, Ordered {
     }
 
     static BeanPostProcessor errorPage() {
-        return new ErrorPageField(
-                Set.of(
-                        "org.springframework.boot.web.reactive.error.ErrorAttributes",
-                        "org.springframework.boot.webflux.error.ErrorAttributes"),
+        return ErrorPageEditor.addingField(
+                ErrorPageEditor.OF_WEBFLUX,
                 request -> request instanceof ServerRequest server
                         ? server.attributes().get(KeyedRequest.NAME)
                         : null);

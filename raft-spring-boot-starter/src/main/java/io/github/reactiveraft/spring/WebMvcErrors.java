@@ -29,7 +29,7 @@ import org.springframework.web.servlet.mvc.method.annotation.ResponseBodyAdvice;
 final class WebMvcErrors implements ResponseBodyAdvice<Object>, HandlerInterceptor, WebMvcConfigurer {
 
     static BeanPostProcessor errorPage() {
-        return new ErrorPageField(
+        return ErrorPageEditor.addingField(
                 Set.of(
                         "org.springframework.boot.web.servlet.error.ErrorAttributes",
                         "org.springframework.boot.webmvc.error.ErrorAttributes"),

@@ -11,10 +11,14 @@ import io.github.reactiveraft.tables.RecordClient;
 import io.github.reactiveraft.tables.RecordMachine;
 import io.github.reactiveraft.tables.Refusal;
 import io.github.reactiveraft.tables.ServiceMessage;
+import jakarta.servlet.Filter;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.http.HttpServletResponse;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,6 +31,9 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.server.WebFilter;
+import org.springframework.web.servlet.HandlerExceptionResolver;
+import org.springframework.web.servlet.ModelAndView;
+import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 import reactor.core.publisher.Mono;
 
 /** A record machine as a bean, behind a real web server. */
@@ -96,12 +103,43 @@ class RecordMachineWebTest extends ApplicationFixture {
         }
     }
 
+    static class OwnResolver implements WebMvcConfigurer {
+
+        @Override
+        public void extendHandlerExceptionResolvers(List<HandlerExceptionResolver> resolvers) {
+            resolvers.add((request, response, handler, failure) -> {
+                response.setStatus(402);
+                return new ModelAndView();
+            });
+        }
+    }
+
+    static class OwnServletFilter {
+
+        @Bean
+        Filter errors() {
+            return (request, response, chain) -> {
+                try {
+                    chain.doFilter(request, response);
+                } catch (ServletException refused) {
+                    ((HttpServletResponse) response).sendError(402);
+                }
+            };
+        }
+    }
+
     @RestController
     record Routes(RecordClient stock) {
 
         @PostMapping("/take")
         Mono<Long> take(@RequestBody Take take) {
             return stock.submit(take);
+        }
+
+        @PostMapping("/block")
+        @Nullable
+        Long block(@RequestBody Take take) {
+            return stock.submit(take).block(LIMIT);
         }
 
         @PostMapping("/twice")
@@ -121,9 +159,45 @@ class RecordMachineWebTest extends ApplicationFixture {
                 .contains("count");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"servlet", "reactive"})
+    void stateMachineBeanGetsAStatusForWhatNobodyHasAnswered(String stack) {
+        var application = start(
+                node(1, 1) + " spring.main.web-application-type=" + stack,
+                Everything.class,
+                Definition.class,
+                OwnMachine.class,
+                Routes.class);
+
+        assertThat(post(application, "/take", "{\"item\":\"a\",\"count\":9}"))
+                .startsWith("409")
+                .contains("Conflict")
+                .doesNotContain("secret");
+        assertThat(post(application, "/take", "{\"count\":1}")).startsWith("400");
+    }
+
+    @ParameterizedTest
+    @ValueSource(classes = {OwnResolver.class, OwnServletFilter.class})
+    void servletApplicationKeepsItsOwnAnswers(Class<?> errors) {
+        var application = start(
+                node(1, 1) + " spring.main.web-application-type=servlet",
+                Everything.class,
+                Definition.class,
+                OwnMachine.class,
+                errors,
+                Routes.class);
+
+        assertThat(post(application, "/block", "{\"item\":\"a\",\"count\":9}")).startsWith("402");
+    }
+
     @Test
-    void stateMachineBeanGetsThemTooAndStillTakesUnknownFields() {
-        var application = start(node(1, 1), Everything.class, Definition.class, OwnMachine.class, Routes.class);
+    void stateMachineBeanMayAskForThemAndStillTakesUnknownFields() {
+        var application = start(
+                node(1, 1) + " raft.web.problem-details=true",
+                Everything.class,
+                Definition.class,
+                OwnMachine.class,
+                Routes.class);
 
         assertErrorsOfAService(application);
         assertThat(post(application, "/take", "{\"item\":\"a\",\"count\":1,\"more\":1}"))

@@ -17,21 +17,47 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Adds the field of {@link WholeRequest} to Spring Boot's error page. It puts a proxy around the bean
- * {@code ErrorAttributes}, because an application may have its own, and the interface has another package in each
- * generation of Spring Boot.
+ * Changes what Spring Boot's error page says. It puts a proxy around the bean {@code ErrorAttributes}, because an
+ * application may have its own, and the interface has another package in each generation of Spring Boot.
  */
-final class ErrorPageField implements BeanPostProcessor {
+final class ErrorPageEditor implements BeanPostProcessor {
 
-    private static final Logger LOG = LoggerFactory.getLogger(ErrorPageField.class);
+    static final Set<String> OF_WEBFLUX = Set.of(
+            "org.springframework.boot.web.reactive.error.ErrorAttributes",
+            "org.springframework.boot.webflux.error.ErrorAttributes");
+
+    private static final Logger LOG = LoggerFactory.getLogger(ErrorPageEditor.class);
 
     private final Set<String> interfaces;
-    private final Function<@Nullable Object, @Nullable Object> keyedRequest;
+    private final Edit edit;
 
-    /** @param keyedRequest finds the attribute {@link KeyedRequest#NAME} of the request that the bean is given */
-    ErrorPageField(Set<String> interfaces, Function<@Nullable Object, @Nullable Object> keyedRequest) {
+    /** Returns the attributes that the bean {@code page} has made for a request, or a changed copy. */
+    interface Edit {
+
+        Map<?, ?> apply(Object page, @Nullable Object request, Map<?, ?> attributes);
+    }
+
+    ErrorPageEditor(Set<String> interfaces, Edit edit) {
         this.interfaces = interfaces;
-        this.keyedRequest = keyedRequest;
+        this.edit = edit;
+    }
+
+    /**
+     * One that adds the field of {@link WholeRequest}.
+     *
+     * @param keyedRequest finds the attribute {@link KeyedRequest#NAME} of the request that the bean is given
+     */
+    static ErrorPageEditor addingField(
+            Set<String> interfaces, Function<@Nullable Object, @Nullable Object> keyedRequest) {
+        return new ErrorPageEditor(interfaces, (page, request, attributes) -> {
+            int status = attributes.get("status") instanceof Integer given ? given : 500;
+            if (!WholeRequest.mayHaveChanged(keyedRequest.apply(request), status)) {
+                return attributes;
+            }
+            Map<Object, @Nullable Object> whole = new LinkedHashMap<>(attributes);
+            whole.put(WholeRequest.FIELD, true);
+            return whole;
+        });
     }
 
     @Override
@@ -43,11 +69,11 @@ final class ErrorPageField implements BeanPostProcessor {
         ProxyFactory proxy = new ProxyFactory(bean);
         // The application may inject the bean by its class.
         proxy.setProxyTargetClass(true);
-        proxy.addAdvice((MethodInterceptor) this::withField);
+        proxy.addAdvice((MethodInterceptor) call -> edited(bean, call));
         try {
             return proxy.getProxy(bean.getClass().getClassLoader());
         } catch (AopConfigException closed) {
-            LOG.debug("The error page lacks {}, because {} cannot be extended", WholeRequest.FIELD, name, closed);
+            LOG.debug("The error page stays as it is, because {} cannot be extended", name, closed);
             return bean;
         }
     }
@@ -62,18 +88,13 @@ final class ErrorPageField implements BeanPostProcessor {
                 > 0;
     }
 
-    private @Nullable Object withField(MethodInvocation call) throws Throwable {
+    private @Nullable Object edited(Object page, MethodInvocation call) throws Throwable {
         Object result = call.proceed();
         if (call.getMethod().getName().equals("getErrorAttributes")
                 && call.getMethod().getReturnType() == Map.class
                 && call.getArguments().length == 2
-                && result instanceof Map<?, ?> attributes
-                && WholeRequest.mayHaveChanged(
-                        keyedRequest.apply(call.getArguments()[0]),
-                        attributes.get("status") instanceof Integer status ? status : 500)) {
-            Map<Object, @Nullable Object> whole = new LinkedHashMap<>(attributes);
-            whole.put(WholeRequest.FIELD, true);
-            return whole;
+                && result instanceof Map<?, ?> attributes) {
+            return edit.apply(page, call.getArguments()[0], attributes);
         }
         return result;
     }
