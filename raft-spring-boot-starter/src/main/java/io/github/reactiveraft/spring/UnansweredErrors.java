@@ -78,8 +78,7 @@ final class UnansweredErrors {
         private static Map<?, ?> withStatus(Object page, @Nullable Object request, Map<?, ?> attributes) {
             Method getError = ClassUtils.getMethod(page.getClass(), "getError", ServerRequest.class);
             ReflectionUtils.makeAccessible(getError);
-            Integer status =
-                    statusOf(attributes.get("status"), ReflectionUtils.invokeMethod(getError, page, request));
+            Integer status = statusOf(attributes.get("status"), ReflectionUtils.invokeMethod(getError, page, request));
             if (status == null) {
                 return attributes;
             }

@@ -273,7 +273,7 @@ class ReplayCheckTest {
     private static void assertStops(RaftNode<?, ?, ?> node) {
         assertThatThrownBy(() -> node.terminated().block(Duration.ofSeconds(15)))
                 .isInstanceOf(RaftException.Fatal.class)
-                .hasMessageContainingAll("the replay of its log", "former release", "feature", "digest-entries=0");
+                .hasMessageContainingAll("the replay of its log", "ran here last", "feature", "divergence.md");
     }
 
     private RaftNode<Long, String, Long> fill(Sum machine) {

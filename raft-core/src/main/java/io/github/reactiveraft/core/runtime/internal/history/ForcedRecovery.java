@@ -158,6 +158,9 @@ public final class ForcedRecovery {
             if (check.isDue()) {
                 replica.endBatch();
                 check.verify(replica);
+                if (check.isDisputed()) {
+                    throw check.refusal();
+                }
             }
             if (lastApplied % group.tuning().intOf(Limit.BLOCKING_BATCH_ENTRIES) == 0) {
                 replica.endBatch();

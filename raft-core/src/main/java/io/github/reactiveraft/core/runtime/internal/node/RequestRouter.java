@@ -32,6 +32,7 @@ import io.github.reactiveraft.core.runtime.internal.role.Handovers;
 import io.github.reactiveraft.core.runtime.internal.speed.SpeedCheck;
 import io.github.reactiveraft.core.runtime.internal.state.SnapshotCatalog;
 import io.github.reactiveraft.core.runtime.internal.state.StateDigests;
+import io.github.reactiveraft.core.runtime.internal.state.WitnessRequests;
 import reactor.core.publisher.Mono;
 
 /** Leads each request that needs no step of the core to the part that answers it. */
@@ -98,6 +99,7 @@ record RequestRouter(
             case UPGRADE_COMMAND -> upgrades.answer(message.payload());
             case CHECK_CHANGE -> memberships.check(message.payload());
             case DIVERGED -> loop.call(digests::onPeerDiverged);
+            case PRESENT_DIGEST -> WitnessRequests.answer(digests, message.payload());
             case HEAP -> Mono.just(MemberHeaps.answer(heap));
             case REPORT -> reporter.answer();
             case IS_PENDING -> frontend.proposals().answerIsPending(message.payload());

@@ -5,6 +5,7 @@ import io.github.reactiveraft.api.NodeMetrics;
 import io.github.reactiveraft.api.Role;
 import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.api.model.SnapshotMeta;
+import io.github.reactiveraft.core.protocol.Quorum;
 import io.github.reactiveraft.core.protocol.RaftView;
 import io.github.reactiveraft.core.replicated.Applied;
 import io.github.reactiveraft.core.replicated.Replica;
@@ -28,11 +29,14 @@ import io.github.reactiveraft.core.runtime.internal.state.SnapshotDigests;
 import io.github.reactiveraft.core.runtime.internal.state.SnapshotRequests;
 import io.github.reactiveraft.core.runtime.internal.state.SnapshotTaker;
 import io.github.reactiveraft.core.runtime.internal.state.StateDigests;
+import io.github.reactiveraft.core.runtime.internal.state.WitnessRequests;
 import io.github.reactiveraft.core.runtime.internal.watch.ChangeRing;
 import io.github.reactiveraft.core.runtime.internal.watch.ChangeTopics;
 import io.github.reactiveraft.core.runtime.internal.watch.LocalWatches;
 import io.github.reactiveraft.core.runtime.internal.watch.WatchRegistry;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Mono;
 
 /**
@@ -40,6 +44,8 @@ import reactor.core.publisher.Mono;
  * reads, apply entries, tell watchers, and take snapshots.
  */
 final class StateParts<C, Q, R> {
+
+    private static final Logger LOG = LoggerFactory.getLogger(StateParts.class);
 
     final StateMachine<C, Q, R> machine;
     final ClientFrontend<C, Q, R> frontend;
@@ -61,6 +67,7 @@ final class StateParts<C, Q, R> {
     private final GroupContext group;
     private final RaftLoop loop;
     private final SnapshotCatalog snapshots;
+    private boolean hasDispute;
 
     /** @param versions tells the command version in force; it is subscribed to only after the start */
     StateParts(ReplicationParts replication, StateMachine<C, Q, R> machine, Mono<CommandVersions> versions) {
@@ -145,7 +152,7 @@ final class StateParts<C, Q, R> {
         loop.follow(executions.batches(), proposed -> {});
         loop.follow(compaction.run(), adopted -> {});
         loop.follow(erasures.run(), erased -> {});
-        loop.follow(applier.applied(), slice -> applied(slice, afterApply));
+        loop.follow(applier.applied(), slice -> appliedUnlessDisputed(slice, afterApply));
         loop.follow(applier.silences(), never -> {});
         loop.follow(taker.taken(), loop::emit);
         loop.follow(snapshots.verifier().sound(), sound -> {});
@@ -164,6 +171,41 @@ final class StateParts<C, Q, R> {
     private void publish(Applied<R> applied, long index) {
         changes.applied(index, applied.changes());
         frontend.proposals().applied(index, applied);
+    }
+
+    /** Nobody hears of a state that is in dispute, so the node is not ready meanwhile. */
+    private void appliedUnlessDisputed(Applier.Slice slice, Consumer<Applier.Slice> afterApply) {
+        if (replay.needsWitnesses()) {
+            hasDispute = true;
+            loop.follow(
+                    new WitnessRequests(group, replication.peers::members, loop::view)
+                            .askAll(slice.last().index())
+                            .filter(answers -> replay.needsWitnesses())
+                            .doOnNext(answers ->
+                                    replay.onWitnesses(new Quorum(loop.view().membership()), answers)),
+                    answers -> {
+                        appliedUnlessDisputed(slice, afterApply);
+                        applier.resume();
+                    });
+        } else if (!replay.isDisputed()) {
+            if (hasDispute) {
+                endDispute(slice);
+            }
+            applied(slice, afterApply);
+        }
+    }
+
+    private void endDispute(Applier.Slice slice) {
+        hasDispute = false;
+        LOG.warn(
+                "node={} index={} had another state before its restart than its replay gives, and goes on with that of the"
+                        + " other members; some of its earlier answers may have been wrong: see docs/operate/divergence.md",
+                group.logName(),
+                applier.lastApplied());
+        if (!slice.isRestored()) {
+            changes.confirmed();
+            recorder.wake();
+        }
     }
 
     /** Tells those that wait for the state that it has moved on. */

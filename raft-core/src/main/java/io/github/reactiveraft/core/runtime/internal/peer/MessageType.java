@@ -51,6 +51,8 @@ public enum MessageType {
     SUBMIT_BATCH(15),
     /** Tells any member that the sender stops because its state is not that of the majority. */
     DIVERGED(16),
+    /** Asks any member for the digest of its state as of now, if that has reached the index in the payload. */
+    PRESENT_DIGEST(17),
     /** Asks the leader to hand over, perhaps to a member that the payload names. */
     TRANSFER('T');
 
@@ -74,6 +76,7 @@ public enum MessageType {
     static boolean mayGoUnanswered(PeerMessage message) {
         return message.type() == RESIGNING.code
                 || message.type() == DIVERGED.code
+                || message.type() == PRESENT_DIGEST.code
                 || message.type() == CALL_BACK.code
                 || message.type() == CAN_LEAD.code;
     }

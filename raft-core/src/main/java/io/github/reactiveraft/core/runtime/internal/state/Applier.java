@@ -115,6 +115,11 @@ public final class Applier<C, R> {
         drain.wake();
     }
 
+    /** The check of the replay no longer holds the entries back; on the loop only. */
+    public void resume() {
+        drain.wake();
+    }
+
     /** This snapshot replaces the log: nothing is applied until it is adopted and restored; on the loop only. */
     public void suspend(SnapshotMeta snapshot) {
         resetIndex = snapshot.index();
@@ -163,7 +168,7 @@ public final class Applier<C, R> {
     }
 
     private boolean hasMore() {
-        return resetIndex <= lastApplied && lastApplied < commitIndex;
+        return resetIndex <= lastApplied && lastApplied < commitIndex && !digests.isHeld();
     }
 
     private Mono<Slice> slice() {
@@ -229,6 +234,7 @@ public final class Applier<C, R> {
 
     private Slice restored(SnapshotMeta snapshot) {
         lastApplied = snapshot.index();
+        digests.onRestored(snapshot.lastIncluded());
         group.observer().onRestored(snapshot);
         return Slice.RESTORED;
     }
@@ -278,6 +284,7 @@ public final class Applier<C, R> {
             apply(batch, index);
             lastApplied = index++;
         } while (index <= batch.lastIndex()
+                && !digests.isHeld()
                 && (index % CLOCK_EVERY != 0 || group.time().nanos() < deadline));
         EntryBatch applied = batch.upTo(lastApplied);
         group.observer().onApplied(applied);

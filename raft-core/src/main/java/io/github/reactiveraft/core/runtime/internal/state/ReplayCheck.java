@@ -1,33 +1,43 @@
 package io.github.reactiveraft.core.runtime.internal.state;
 
+import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.api.model.EntryId;
 import io.github.reactiveraft.core.internal.files.DigestStorage;
 import io.github.reactiveraft.core.internal.files.StoredDigest;
+import io.github.reactiveraft.core.protocol.Quorum;
 import io.github.reactiveraft.core.replicated.Replica;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.group.GroupStorage;
 import java.util.HexFormat;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether a replay has given the state that the node had before its start, and which digest the next start is
- * to expect (ADR 0087). It uses no clock and no I/O. On the state machine's thread, unless a method says otherwise.
+ * Decides whether a replay has given the state that the node had before its start, or else that of a majority, and
+ * which digest the next start is to expect (ADR 0087). It uses no clock and no I/O. On the state machine's thread,
+ * unless a method says otherwise.
  */
 public final class ReplayCheck {
 
     /** Short, because a host reports only the first 600 chars of a replica's failure. */
     private static final String ADVICE = "Most likely this release changes what a logged command does; or apply() is"
-            + " not deterministic, or digest() was changed. Its files are kept. Start the former release again. Then put"
-            + " the change behind a feature or a command version, or first take a snapshot on every member. To accept"
-            + " the new state, start once with digest-entries=0. See docs/operate/divergence.md";
+            + " not deterministic, or digest() was changed. Its files are kept. Start the release that ran here last,"
+            + " and put the change behind a feature. To roll back one of several members, start it when the others are"
+            + " ready with this release. Other ways out: docs/operate/divergence.md";
 
     private final boolean isOn;
     private volatile @Nullable StoredDigest expected;
     private volatile @Nullable StoredDigest newest;
     private boolean isDue;
+
+    /** What the replay has given instead of the stored digest. */
+    private volatile @Nullable StoredDigest disputed;
+
+    private volatile boolean needsWitnesses;
+    private @Nullable Witnesses witnesses;
 
     /** Whether a command was executed after the newest digest. */
     private boolean hasChanged;
@@ -62,7 +72,7 @@ public final class ReplayCheck {
         return isOn;
     }
 
-    /** Whether the state has yet to reach the entry of the stored digest; from any thread. */
+    /** Whether the state has yet to reach the entry of an expected digest; from any thread. */
     public boolean isPending() {
         return expected != null;
     }
@@ -75,8 +85,8 @@ public final class ReplayCheck {
     /** A snapshot replaces the state. It has a digest of its own, and what it covers is not replayed. */
     public void onRestoring(long index) {
         StoredDigest wanted = expected;
-        if (wanted != null && index >= wanted.entry().index()) {
-            expected = null;
+        if (wanted != null && (index >= wanted.entry().index() || isDisputed())) {
+            end();
         }
     }
 
@@ -89,29 +99,85 @@ public final class ReplayCheck {
             // The log has lost that entry for good, as in a forced recovery: it is another history.
             if (!isDue
                     && (index >= wanted.entry().index() || term > wanted.entry().term())) {
-                expected = null;
+                end();
             }
         }
     }
 
     /**
-     * Compares the state with the stored digest. An exception from the state machine skips that, as it does with the
-     * other members.
+     * Compares the state with the expected digest. An exception from the state machine skips that, as it does with the
+     * other members. If the stored digest is another one, the check {@link #needsWitnesses}.
      *
-     * @throws IllegalStateException if the state is another one
+     * @throws IllegalStateException if the witnesses do not confirm the state
      */
     public void verify(Replica<?, ?> replica) {
         StoredDigest wanted = Objects.requireNonNull(expected);
-        long found = digestOr(wanted.value(), replica);
-        if (found != wanted.value()) {
-            throw new IllegalStateException("the replay of its log has given another state at index "
-                    + wanted.entry().index() + " than before the restart: its digest is "
-                    + HexFormat.of().toHexDigits(found) + " instead of "
-                    + HexFormat.of().toHexDigits(wanted.value()) + ". " + ADVICE);
-        }
+        StoredDigest found = new StoredDigest(wanted.entry(), digestOr(wanted.value(), replica));
         isDue = false;
+        if (witnesses != null) {
+            judge(witnesses, found);
+        } else if (found.equals(wanted)) {
+            pass(found);
+        } else {
+            disputed = found;
+            needsWitnesses = true;
+        }
+    }
+
+    /** Whether the state is not the one from before the start, and no majority has confirmed it; from any thread. */
+    public boolean isDisputed() {
+        return disputed != null;
+    }
+
+    /** Whether {@link #onWitnesses} must be called before the next entry; from any thread. */
+    public boolean needsWitnesses() {
+        return needsWitnesses;
+    }
+
+    /**
+     * Takes the present digests of other members, none of them before the disputed entry. If a majority has the
+     * replayed state, it was the former run that went astray. While no entry is being applied.
+     *
+     * @throws IllegalStateException if they cannot confirm the state
+     */
+    public void onWitnesses(Quorum quorum, SortedMap<NodeId, StoredDigest> digests) {
+        StoredDigest found = disputed;
+        if (found != null) {
+            judge(new Witnesses(quorum, digests, 0), found);
+        }
+    }
+
+    private void judge(Witnesses before, StoredDigest found) {
+        Witnesses after = before.compare(found);
+        if (after.confirm()) {
+            pass(found);
+        } else {
+            expected = after.next().orElseThrow(this::refusal);
+            witnesses = after;
+            needsWitnesses = false;
+        }
+    }
+
+    private void pass(StoredDigest found) {
+        newest = found;
         hasChanged = false;
+        end();
+    }
+
+    private void end() {
         expected = null;
+        disputed = null;
+        witnesses = null;
+        needsWitnesses = false;
+    }
+
+    /** Why a node with a disputed state stops. */
+    public IllegalStateException refusal() {
+        StoredDigest found = Objects.requireNonNull(disputed);
+        return new IllegalStateException("the replay of its log has given another state at index "
+                + found.entry().index() + " than before the restart: its digest is "
+                + HexFormat.of().toHexDigits(found.value()) + " instead of "
+                + HexFormat.of().toHexDigits(Objects.requireNonNull(newest).value()) + ". " + ADVICE);
     }
 
     private static long digestOr(long fallback, Replica<?, ?> replica) {

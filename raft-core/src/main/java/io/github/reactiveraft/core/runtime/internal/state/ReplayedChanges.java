@@ -22,6 +22,7 @@ public final class ReplayedChanges<R> {
     private final SortedMap<Long, List<Change<R>>> held = new TreeMap<>();
 
     private long byteCount;
+    private long lastHeld;
 
     public ReplayedChanges(
             ReplayCheck check, Codec<R> results, long maxBytes, ObjLongConsumer<List<Change<R>>> watchers) {
@@ -34,17 +35,31 @@ public final class ReplayedChanges<R> {
     /** An entry was applied, and emitted these changes or none. */
     public void applied(long index, List<Change<R>> changes) {
         if (check.isPending() && byteCount <= maxBytes) {
+            lastHeld = index;
             if (!changes.isEmpty()) {
                 held.put(index, changes);
                 changes.forEach(change -> byteCount += Long.SIZE + sizeOf(change));
             }
             return;
         }
+        release();
+        watchers.accept(changes, index);
+    }
+
+    /** The check has passed between two entries. */
+    public void confirmed() {
+        if (lastHeld > 0) {
+            held.putIfAbsent(lastHeld, List.of());
+        }
+        release();
+    }
+
+    private void release() {
+        lastHeld = 0;
         if (!held.isEmpty()) {
             held.forEach((earlier, its) -> watchers.accept(its, earlier));
             held.clear();
         }
-        watchers.accept(changes, index);
     }
 
     private int sizeOf(Change<R> change) {

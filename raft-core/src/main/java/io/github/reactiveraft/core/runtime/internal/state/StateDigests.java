@@ -8,6 +8,7 @@ import io.github.reactiveraft.api.model.EntryBatch;
 import io.github.reactiveraft.api.model.EntryId;
 import io.github.reactiveraft.api.model.RaftRequest.GetDigest;
 import io.github.reactiveraft.api.model.RaftResponse.Digest;
+import io.github.reactiveraft.core.internal.files.StoredDigest;
 import io.github.reactiveraft.core.replicated.Applied;
 import io.github.reactiveraft.core.replicated.Replica;
 import io.github.reactiveraft.core.runtime.internal.group.FailingTasks;
@@ -15,6 +16,8 @@ import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
@@ -51,6 +54,10 @@ public final class StateDigests<R> {
 
     private long lastIndex;
     private long lastTerm;
+
+    /** Whether the state is that after this entry. */
+    private boolean isAtLastEntry;
+
     private @Nullable Applied<R> last;
     private long period = UNKNOWN;
     private long takenAt;
@@ -90,6 +97,7 @@ public final class StateDigests<R> {
         }
         lastIndex = index;
         lastTerm = entries.term(index);
+        isAtLastEntry = true;
         last = applied;
         long former = period;
         period = entries.timestamp(index) / PERIOD.toMillis();
@@ -107,8 +115,33 @@ public final class StateDigests<R> {
         forget();
     }
 
+    /** The state is now that of a snapshot up to this entry. */
+    void onRestored(EntryId entry) {
+        lastIndex = entry.index();
+        lastTerm = entry.term();
+        isAtLastEntry = true;
+    }
+
+    /** Whether no entry may be applied for now; from any thread. */
+    boolean isHeld() {
+        return check.needsWitnesses();
+    }
+
+    /** The state machine's digest as of now, if the state is checked and has reached this index; from any thread. */
+    Mono<StoredDigest> present(long index) {
+        Supplier<Optional<StoredDigest>> reader =
+                () -> check.isOn() && !check.isPending() && isAtLastEntry && lastIndex >= index
+                        ? Optional.of(new StoredDigest(new EntryId(lastTerm, lastIndex), replica.stateDigest()))
+                        : Optional.empty();
+        return Mono.defer(() -> group.threads().look(reader))
+                .subscribeOn(group.loop())
+                .flatMap(Mono::justOrEmpty)
+                .onErrorComplete();
+    }
+
     /** The state is no longer that after the latest entry. */
     void forget() {
+        isAtLastEntry = false;
         hasState = true;
         last = null;
         period = UNKNOWN;
@@ -117,7 +150,7 @@ public final class StateDigests<R> {
     /**
      * The digest after the latest entry, unless it was taken already; on the state machine's thread.
      *
-     * @throws IllegalStateException if a replay has given another state than the node had before
+     * @throws IllegalStateException if a replay has given a state that neither the node had before nor a majority has
      */
     @Nullable
     Digest take() {

@@ -1,0 +1,238 @@
+package io.github.reactiveraft.test.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.reactiveraft.api.ApplyContext;
+import io.github.reactiveraft.api.BlockingStateMachine;
+import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.SnapshotPolicy;
+import io.github.reactiveraft.api.StateMachine;
+import io.github.reactiveraft.core.storage.StorageSettings;
+import io.github.reactiveraft.test.Sum;
+import io.github.reactiveraft.test.disk.Quiet;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** An operator deploys a stricter release, goes back, and does what the message of a stopped member says. */
+@ExtendWith(Quiet.class)
+@Tag("slow")
+class ReplayAdviceTest {
+
+    private static final Duration SOON = Duration.ofSeconds(2);
+    private static final Duration SILENCE = Duration.ofSeconds(20);
+
+    private final SortedMap<NodeId, Throwable> stopped = new TreeMap<>();
+
+    private static final class Strict extends Sum {
+
+        @Override
+        public Long apply(Long delta, ApplyContext<Long> context) {
+            return super.apply(delta > 10 ? 0 : delta, context);
+        }
+    }
+
+    private static final class Blocking extends Sum implements BlockingStateMachine<Long, String, Long> {
+
+        @Override
+        public void clear() {
+            sum = 0;
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3})
+    void firstMemberOfADeployIsSentBackToItsLastRelease(int size) {
+        var cluster = started(size);
+        submit(cluster, 0, 50);
+
+        deploy(cluster, 0, Strict::new);
+
+        assertThat(takeMessage(cluster, 0))
+                .contains("Start the release that ran here last")
+                .doesNotContain("digest-entries")
+                .hasSizeLessThan(560);
+        deploy(cluster, 0, Sum::new);
+        assertAllHave(cluster, 55);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, false", "3, false", "0, true", "3, true"})
+    void rollbackInTheMiddleOfADeployHeals(int laterCount, boolean blocks) {
+        var cluster = withAnOrderInTheMiddleOfADeploy();
+        deploy(cluster, 1, Strict::new);
+        takeMessage(cluster, 1);
+        deploy(cluster, 1, Sum::new);
+        close(cluster, 0);
+        for (int i = 0; i < laterCount; i++) {
+            submit(cluster, 1, 1);
+        }
+        Supplier<StateMachine<Long, String, Long>> former = blocks ? Blocking::new : Sum::new;
+
+        deploy(cluster, 0, former);
+
+        List<Object> changes = new ArrayList<>();
+        cluster.node(0).orElseThrow().watch(1).subscribe(changes::add);
+        List<Object> wanted = new ArrayList<>();
+        cluster.node(2).orElseThrow().watch(1).subscribe(wanted::add);
+        assertAllHave(cluster, 55 + laterCount);
+        assertThat(changes).isEqualTo(wanted);
+        deploy(cluster, 0, Strict::new);
+        takeMessage(cluster, 0);
+    }
+
+    @Test
+    void rollbackHealsWhileCommandsComeIn() {
+        var cluster = withAnOrderInTheMiddleOfADeploy();
+        close(cluster, 0);
+        submit(cluster, 1, 1);
+
+        start(cluster, 0, Sum::new);
+        for (int i = 0; i < 1_000; i++) {
+            cluster.submit(1, 1L);
+            cluster.advance(Duration.ofMillis(1));
+        }
+
+        assertAllHave(cluster, 1_056);
+    }
+
+    @Test
+    void membersThatHaveOnlyASnapshotConfirmARollback() {
+        var cluster = withAnOrderInTheMiddleOfADeploy();
+        close(cluster, 0);
+        submit(cluster, 1, 1);
+        int follower = cluster.isLeader(1) ? 2 : 1;
+        cluster.node(follower).orElseThrow().admin().takeSnapshot().subscribe();
+        cluster.advance(SOON);
+        cluster.crash(follower);
+        start(cluster, follower, Sum::new);
+
+        deploy(cluster, 0, Sum::new);
+
+        assertAllHave(cluster, 56);
+    }
+
+    @Test
+    void rollbackWaitsForTheOthers() {
+        var cluster = withAnOrderInTheMiddleOfADeploy();
+        close(cluster, 1);
+
+        deploy(cluster, 0, Sum::new);
+
+        assertThat(takeMessage(cluster, 0)).contains("start it when the others are ready with this release");
+        start(cluster, 1, Sum::new);
+        cluster.advance(SOON);
+        deploy(cluster, 0, Sum::new);
+        assertAllHave(cluster, 55);
+    }
+
+    @Test
+    void oneMemberWithTheNewReleaseConfirmsNothing() {
+        var cluster = withAnOrderInTheMiddleOfADeploy();
+        cluster.crash(2);
+
+        deploy(cluster, 1, Strict::new);
+
+        takeMessage(cluster, 1);
+    }
+
+    @Test
+    void membersThatAreDeployedAtOnceDoNotConfirmEachOther() {
+        var cluster = started(3);
+        submit(cluster, 0, 50);
+        List.of(0, 1, 2).forEach(node -> close(cluster, node));
+
+        List.of(0, 1, 2).forEach(node -> start(cluster, node, Strict::new));
+
+        assertThat(cluster.runUntil(() -> isReady(cluster, 0) || isReady(cluster, 1) || isReady(cluster, 2), SILENCE))
+                .isFalse();
+        assertThat(stopped).hasSizeGreaterThan(1);
+    }
+
+    /** The first member has the stricter release, and has ignored an order that the others have taken. */
+    private SimCluster<Long, String, Long> withAnOrderInTheMiddleOfADeploy() {
+        var cluster = started(3);
+        deploy(cluster, 0, Strict::new);
+        submit(cluster, 1, 50);
+        assertThat(stopped).isEmpty();
+        return cluster;
+    }
+
+    private SimCluster<Long, String, Long> started(int size) {
+        SimCluster<Long, String, Long> cluster = SimCluster.of(
+                Sum::new,
+                spec -> spec.nodes(size)
+                        .seed(1)
+                        .replicasMayDiffer()
+                        .snapshots(SnapshotPolicy.never())
+                        .disks(StorageSettings.defaults().withSegmentBytes(4096))
+                        .settings(settings -> settings.digests(10_000)));
+        cluster.onNodeFailure((node, isStart, cause) -> stopped.put(node, cause));
+        cluster.startAll();
+        cluster.advance(SOON);
+        submit(cluster, 0, 5);
+        return cluster;
+    }
+
+    private String takeMessage(SimCluster<Long, String, Long> cluster, int node) {
+        assertThat(stopped).containsOnlyKeys(cluster.id(node));
+        String message = String.valueOf(stopped.values().iterator().next().getMessage());
+        stopped.clear();
+        assertThat(message).contains("the replay of its log");
+        return message;
+    }
+
+    private void assertAllHave(SimCluster<Long, String, Long> cluster, long sum) {
+        cluster.advance(SILENCE);
+        assertThat(stopped).isEmpty();
+        List<Long> sums = new ArrayList<>();
+        for (int node = 0; node < cluster.size(); node++) {
+            cluster.node(node).orElseThrow().read("").subscribe(sums::add);
+        }
+        cluster.advance(SOON);
+        assertThat(sums).hasSize(cluster.size()).containsOnly(sum);
+    }
+
+    private static void submit(SimCluster<Long, String, Long> cluster, int node, long delta) {
+        SimSubmission<Long> submission = cluster.submit(node, delta);
+        assertThat(cluster.runUntil(() -> submission.result().isPresent(), SOON))
+                .isTrue();
+        cluster.advance(Duration.ofMillis(200));
+    }
+
+    /** Returns as soon as the member is ready or has stopped, as a script does. */
+    private void deploy(
+            SimCluster<Long, String, Long> cluster, int node, Supplier<StateMachine<Long, String, Long>> release) {
+        close(cluster, node);
+        start(cluster, node, release);
+        assertThat(cluster.runUntil(() -> isReady(cluster, node) || stopped.containsKey(cluster.id(node)), SILENCE))
+                .isTrue();
+    }
+
+    private static boolean isReady(SimCluster<Long, String, Long> cluster, int node) {
+        return cluster.node(node).filter(running -> running.health().isReady()).isPresent();
+    }
+
+    private static void close(SimCluster<Long, String, Long> cluster, int node) {
+        cluster.node(node).ifPresent(running -> {
+            var closed = running.close().toFuture();
+            assertThat(cluster.runUntil(closed::isDone, SILENCE)).isTrue();
+        });
+    }
+
+    private static void start(
+            SimCluster<Long, String, Long> cluster, int node, Supplier<StateMachine<Long, String, Long>> release) {
+        cluster.install(node, release);
+        cluster.start(node);
+        cluster.connect(node);
+    }
+}
