@@ -17,6 +17,8 @@
         <main.class>io.github.reactiveraft.test.cli.SimulatorApp</main.class>
         <!-- As in raft-test. -->
         <test.forks>2</test.forks>
+        <!-- Simulated disks are on the heap, and the checks for harm fill them with large commands. -->
+        <test.heap>2g</test.heap>
     </properties>
 
     <dependencies>

@@ -32,7 +32,7 @@ final class SwappingRunner implements TestRunner, AutoCloseable {
         this.results = results;
         Path agent = writeAgent(results.workFile(name + "-agent.jar"));
         this.pool = new WorkerPool(
-                project, results, name, List.of("-javaagent:" + agent, "-Xms256m", "-Xmx768m", ChildJvm.SHORT_LIVED));
+                project, results, name, List.of("-javaagent:" + agent, "-Xms256m", "-Xmx2g", ChildJvm.SHORT_LIVED));
     }
 
     @Override

@@ -36,11 +36,11 @@ final class TestRecorder {
     void record(Step step, List<Suite> suites, int jobCount) throws InterruptedException {
         List<String> options = new ArrayList<>();
         options.add(ChildJvm.coverageAgent(project.scope(), "output=none"));
-        // The heaps are those of the POM.
+        // The heaps are the largest ones of the POMs.
         options.addAll(
                 step == Step.SWEEP_TESTS
                         ? List.of("-Xmx2g", METHOD_TIMEOUT + "12h")
-                        : List.of("-Xms768m", "-Xmx768m", METHOD_TIMEOUT + "5m", ChildJvm.SHORT_LIVED));
+                        : List.of("-Xms768m", "-Xmx2g", METHOD_TIMEOUT + "5m", ChildJvm.SHORT_LIVED));
         Progress progress = new Progress(progressOutput, suites.size());
         Jobs.run(jobCount, suites, (number, queue) -> {
             try (WorkerPool pool = new WorkerPool(project, results, step + "-" + number, options)) {

@@ -155,6 +155,8 @@ final class HostChaosRun {
         use(operator.live());
         Map<GroupId, Long> steps = new LinkedHashMap<>();
         await("Groups do not become idle", RECOVERY, () -> {
+            // A host gives this advice only a moment after its last replica has gone.
+            cluster.hosts().forEach(HostChaosRun::removeOrphanedJournal);
             List<GroupId> awake = cluster.groups().stream()
                     .filter(id ->
                             !Objects.equals(steps.get(id), cluster.group(id).stepCount()))
