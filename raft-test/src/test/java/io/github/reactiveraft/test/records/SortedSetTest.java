@@ -132,6 +132,22 @@ class SortedSetTest {
         assertThat(Immutables.withoutSorted(own, new Reversed(2))).containsExactly(new Reversed(1), new Reversed(3));
     }
 
+    record Tagged<T>(T tag) {}
+
+    record Tags(SortedSet<Tagged<String>> all) {}
+
+    @Test
+    void genericRecordsNeedAStoredSet() {
+        SortedSet<Tagged<String>> one = Immutables.withSorted(Collections.emptySortedSet(), new Tagged<>("b"));
+        assertThatThrownBy(() -> Immutables.withSorted(one, new Tagged<>("a")))
+                .hasMessageContaining("Add to the set that the state has");
+
+        Codec<Tags> codec = JsonCodec.of(Tags.class);
+        Tags stored = codec.decode(ByteBuffer.wrap(codec.encode(new Tags(one))));
+        assertThat(Immutables.withSorted(stored.all(), new Tagged<>("a")))
+                .containsExactly(new Tagged<>("a"), new Tagged<>("b"));
+    }
+
     @Test
     void plainCopyOfASortedSetIgnoresItsComparator() {
         SortedSet<String> names = new TreeSet<>(Comparator.comparing(String::length));

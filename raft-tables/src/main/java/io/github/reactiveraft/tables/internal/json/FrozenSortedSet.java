@@ -34,6 +34,13 @@ public final class FrozenSortedSet<E> extends FrozenSet<E> implements SortedSet<
         private static final ClassValue<KeyFormat> FORMATS = new ClassValue<>() {
             @Override
             protected KeyFormat computeValue(Class<?> type) {
+                if (type.isRecord() && type.getTypeParameters().length > 0) {
+                    throw new IllegalArgumentException(
+                            "A SortedSet that was never stored cannot order the generic record "
+                                    + type.getName()
+                                    + ", because it does not know the type arguments. Add to the set that"
+                                    + " the state has, or use a record without type parameters");
+                }
                 return KeyType.format(TypeMapper.of(type), "the element of a SortedSet", 0);
             }
         };
