@@ -48,6 +48,16 @@ class StateDigestFileTest {
     }
 
     @Test
+    void limitCountsOnlyForTheNextStart() {
+        open(disk).storeDigest(FIRST.withMarks(true, 7));
+        CrashDisk later = disk.kill();
+
+        assertThat(open(later).storedDigest()).contains(FIRST.withMarks(true, 7));
+
+        assertThat(open(later.kill()).storedDigest()).contains(FIRST.withMarks(true, 0));
+    }
+
+    @Test
     void voidDigestNeverComesBack() throws IOException {
         for (int seed = 0; seed < 20; seed++) {
             CrashDisk own = new CrashDisk();

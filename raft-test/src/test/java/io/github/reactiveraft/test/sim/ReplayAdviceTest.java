@@ -10,6 +10,7 @@ import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.core.storage.StorageSettings;
 import io.github.reactiveraft.test.Sum;
 import io.github.reactiveraft.test.disk.Quiet;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -156,6 +157,78 @@ class ReplayAdviceTest {
         assertThat(cluster.runUntil(() -> isReady(cluster, 0) || isReady(cluster, 1) || isReady(cluster, 2), SILENCE))
                 .isFalse();
         assertThat(stopped).hasSizeGreaterThan(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void killedMembersDoNotConfirmTheirUncheckedReplay(boolean areRestartedAgain) throws IOException {
+        var cluster = started(3);
+        submit(cluster, 0, 50);
+        cluster.kill(1);
+        cluster.kill(2);
+        close(cluster, 0);
+        List.of(1, 2).forEach(node -> start(cluster, node, Strict::new));
+        if (areRestartedAgain) {
+            cluster.advance(SILENCE);
+            List.of(1, 2).forEach(node -> deploy(cluster, node, Strict::new));
+        }
+
+        deploy(cluster, 0, Strict::new);
+
+        assertThat(takeMessage(cluster, 0)).contains("If too few can confirm it");
+        for (int node : List.of(1, 2)) {
+            close(cluster, node);
+            cluster.disk(node).disk().delete("state-digest");
+        }
+        List.of(0, 1, 2).forEach(node -> start(cluster, node, Sum::new));
+        assertAllHave(cluster, 55);
+    }
+
+    @Test
+    void killedMemberConfirmsAgainWhenAllHaveAgreed() {
+        var cluster = started(3);
+        cluster.kill(1);
+        deploy(cluster, 1, Sum::new);
+        cluster.advance(SILENCE);
+        deploy(cluster, 0, Strict::new);
+        submit(cluster, 1, 50);
+
+        deploy(cluster, 0, Sum::new);
+
+        assertAllHave(cluster, 55);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, false", "2, false", "1, true", "2, true"})
+    void rollbackUnderLoadHealsWithARestartedWitness(int witness, boolean isSentBack) {
+        var cluster = withAnOrderInTheMiddleOfADeploy();
+        List<SimSubmission<Long>> load = new ArrayList<>();
+        int other = 3 - witness;
+        submitMany(cluster, other, load);
+        close(cluster, witness);
+        if (isSentBack) {
+            submitMany(cluster, other, load);
+            deploy(cluster, witness, Strict::new);
+            takeMessage(cluster, witness);
+        }
+        deploy(cluster, witness, Sum::new);
+        close(cluster, 0);
+
+        start(cluster, 0, Sum::new);
+        submitMany(cluster, other, load);
+
+        cluster.advance(SILENCE);
+        assertAllHave(
+                cluster,
+                55 + load.stream().filter(one -> one.result().isPresent()).count());
+    }
+
+    /** Returns while the last commands are still on their way. */
+    private static void submitMany(SimCluster<Long, String, Long> cluster, int node, List<SimSubmission<Long>> load) {
+        for (int i = 0; i < 100; i++) {
+            load.add(cluster.submit(node, 1L));
+            cluster.advance(Duration.ofMillis(1));
+        }
     }
 
     /** The first member has the stricter release, and has ignored an order that the others have taken. */

@@ -68,7 +68,7 @@ public final class ForcedRecovery {
         this.old = old;
         this.identities = identities;
         this.replica = new Replica<>(machine, () -> {}, SnapshotDigests.areUsed(group, storage), group.tuning());
-        this.check = ReplayCheck.of(group, storage, machine);
+        this.check = ReplayCheck.of(group, storage, machine, 0);
         this.lastApplied = old.snapshot() == null ? 0 : old.snapshot().index();
         check.onRestoring(lastApplied);
         long now = Math.max(group.time().wallMillis(), old.lastTimestamp());

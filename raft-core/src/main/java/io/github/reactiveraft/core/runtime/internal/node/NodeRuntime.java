@@ -285,9 +285,11 @@ public final class NodeRuntime<C, Q, R> {
         return isClosedInOrder ? state.digests.takeLast() : Mono.empty();
     }
 
-    /** After that, and before the storage is closed. */
+    /** After that, and before the storage is closed. A node that has refused its replay keeps its former digest. */
     Mono<Void> storeLastDigest() {
-        return isClosedInOrder ? state.recorder.store() : Mono.empty();
+        return isClosedInOrder || state.replay.isDisputed()
+                ? state.recorder.storeLast(replication.loop.view().log().lastIndex())
+                : Mono.empty();
     }
 
     private void end(RaftException cause) {

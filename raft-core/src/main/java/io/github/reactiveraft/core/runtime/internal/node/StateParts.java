@@ -85,7 +85,7 @@ final class StateParts<C, Q, R> {
         localWatches = new LocalWatches<>(watches, machine::resultCodec, frontend::ownForwardedIndex);
         replica = new Replica<>(
                 machine, group.use()::changing, SnapshotDigests.areUsed(group, replication.storage), group.tuning());
-        replay = ReplayCheck.of(group, replication.storage, machine);
+        replay = ReplayCheck.of(group, replication.storage, machine, replication.recovered.lastIndex());
         digests = new StateDigests<>(group, replica, machine.resultCodec(), replay);
         recorder = new DigestRecorder(group, replication.storage, replay);
         changes = new ReplayedChanges<>(
@@ -159,8 +159,8 @@ final class StateParts<C, Q, R> {
         loop.follow(snapshots.voiding().retries(), never -> {});
         loop.follow(group.files().damage().publishOn(group.loop()).flux(), never -> {});
         loop.follow(replication.storage.lostFiles(group).flux(), never -> {});
-        DivergenceDetector divergence =
-                new DivergenceDetector(group, replication.peers::members, loop::view, recorder::onCompared);
+        DivergenceDetector divergence = new DivergenceDetector(
+                group, replication.peers::members, loop::view, recorder::onCompared, replay::onAgreed);
         loop.follow(divergence.differences(digests.taken()), warned -> {});
         loop.follow(digests.divergences(), recorder::onCompared);
         loop.follow(recorder.run(), stored -> {});

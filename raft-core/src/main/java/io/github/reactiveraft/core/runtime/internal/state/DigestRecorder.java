@@ -10,6 +10,7 @@ import io.github.reactiveraft.core.runtime.internal.log.RecordsOnLoop;
 import io.github.reactiveraft.core.runtime.internal.loop.DrainLoop;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Supplier;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
@@ -64,14 +65,22 @@ public final class DigestRecorder {
         return isOutdated() ? store().then(Mono.delay(PAUSE, group.loop())) : Mono.empty();
     }
 
-    /** Brings the file up to date, and answers on any thread. If that fails, the next digest tries again. */
-    public Mono<Void> store() {
-        return Mono.defer(() -> isOutdated() ? update() : Mono.empty()).onErrorComplete(StorageException.class);
+    /** If this fails, the next digest tries again. */
+    private Mono<Void> store() {
+        return Mono.defer(() -> update(this::wanted)).onErrorComplete(StorageException.class);
     }
 
-    private Mono<Void> update() {
-        Runnable update = () -> wanted().ifPresentOrElse(files::storeDigest, files::voidDigest);
-        boolean needsSync = wanted().isEmpty();
+    /** Brings the file up to date when the node applies no more entries, and its log ends here; on any thread. */
+    public Mono<Void> storeLast(long lastIndex) {
+        Optional<StoredDigest> last = areReplicasDifferent ? Optional.empty() : check.last(lastIndex);
+        boolean hasLimit = last.filter(digest -> digest.appliedLimit() > 0).isPresent();
+        return Mono.defer(() -> hasLimit || isOutdated() ? update(() -> last) : Mono.empty())
+                .onErrorComplete(StorageException.class);
+    }
+
+    private Mono<Void> update(Supplier<Optional<StoredDigest>> digest) {
+        Runnable update = () -> digest.get().ifPresentOrElse(files::storeDigest, files::voidDigest);
+        boolean needsSync = digest.get().isEmpty();
         return storage.log() instanceof RecordsOnLoop && !needsSync
                 ? Mono.fromRunnable(update)
                 : storage.runOnIo(update);

@@ -18,6 +18,7 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -44,15 +45,26 @@ public final class DivergenceDetector {
     private final Supplier<RaftView> view;
     private final FailingTasks.Task agreeing;
     private final Consumer<Boolean> compared;
+    private final LongConsumer agreed;
     private boolean hasWarned;
 
     public DivergenceDetector(GroupContext group, Supplier<List<PeerClient>> peers, Supplier<RaftView> view) {
-        this(group, peers, view, isDifferent -> {});
+        this(group, peers, view, isDifferent -> {}, index -> {});
     }
 
-    /** @param compared gets true when any member has another digest, and false when all members have the same */
+    /**
+     * Creates one that tells what it finds.
+     *
+     * @param compared gets true when any member has another digest, and false when all members have the same
+     * @param agreed gets the index just before that false
+     */
     public DivergenceDetector(
-            GroupContext group, Supplier<List<PeerClient>> peers, Supplier<RaftView> view, Consumer<Boolean> compared) {
+            GroupContext group,
+            Supplier<List<PeerClient>> peers,
+            Supplier<RaftView> view,
+            Consumer<Boolean> compared,
+            LongConsumer agreed) {
+        this.agreed = agreed;
         this.compared = compared;
         this.group = group;
         this.peers = peers;
@@ -107,6 +119,7 @@ public final class DivergenceDetector {
         } else if (tally.values()
                 .keySet()
                 .containsAll(view.get().membership().members().keySet())) {
+            agreed.accept(tally.own().index());
             compared.accept(false);
         }
     }

@@ -23,12 +23,13 @@ import org.jspecify.annotations.Nullable;
 public final class ReplayCheck {
 
     /** Short, because a host reports only the first 600 chars of a replica's failure. */
-    private static final String ADVICE = "Most likely this release changes what a logged command does; or apply() is"
-            + " not deterministic, or digest() was changed. Its files are kept. Start the release that ran here last,"
-            + " and put the change behind a feature. To roll back one of several members, start it when the others are"
-            + " ready with this release. Other ways out: docs/operate/divergence.md";
+    private static final String ADVICE = "Most likely this release changes what a logged command does, or digest()."
+            + " Its files are kept. Start the release that ran here last, wherever this one is new, and use a feature."
+            + " To roll back a member, start it when the others are ready with this release. If too few can confirm it,"
+            + " as after a crash, or for other causes, see docs/operate/divergence.md";
 
     private final boolean isOn;
+    private final ReplayCoverage coverage;
     private volatile @Nullable StoredDigest expected;
     private volatile @Nullable StoredDigest newest;
     private boolean isDue;
@@ -42,24 +43,30 @@ public final class ReplayCheck {
     /** Whether a command was executed after the newest digest. */
     private boolean hasChanged;
 
-    private ReplayCheck(boolean isOn, @Nullable StoredDigest stored) {
+    private ReplayCheck(boolean isOn, @Nullable StoredDigest stored, long lastIndex) {
         this.isOn = isOn;
-        this.expected = stored;
-        this.newest = stored;
+        this.coverage = new ReplayCoverage(stored, lastIndex);
+        this.expected = stored == null ? null : stored.withMarks(false, 0);
+        this.newest = expected;
     }
 
     /** One that expects nothing, and keeps nothing. */
     static ReplayCheck off() {
-        return new ReplayCheck(false, null);
+        return new ReplayCheck(false, null, 0);
     }
 
-    /** The check for a start. A service needs none, because its log has the writes of its handlers. */
-    public static ReplayCheck of(GroupContext group, GroupStorage storage, StateMachine<?, ?, ?> machine) {
+    /**
+     * The check for a start. A service needs none, because its log has the writes of its handlers.
+     *
+     * @param lastIndex of the log that the start has found
+     */
+    public static ReplayCheck of(
+            GroupContext group, GroupStorage storage, StateMachine<?, ?, ?> machine, long lastIndex) {
         DigestStorage digests = DigestStorage.of(storage.log());
         return hasDigests(group, machine)
                         && digests.keepsDigests()
                         && machine.leaderExecution().isEmpty()
-                ? new ReplayCheck(true, digests.storedDigest().orElse(null))
+                ? new ReplayCheck(true, digests.storedDigest().orElse(null), lastIndex)
                 : off();
     }
 
@@ -75,6 +82,16 @@ public final class ReplayCheck {
     /** Whether the state has yet to reach the entry of an expected digest; from any thread. */
     public boolean isPending() {
         return expected != null;
+    }
+
+    /** Whether the state may confirm the replay of another member; from any thread. */
+    boolean canWitness() {
+        return isOn && !isPending() && !coverage.isUnchecked();
+    }
+
+    /** All members had the same state after this index; on the loop. */
+    public void onAgreed(long index) {
+        coverage.onAgreed(index);
     }
 
     /** Whether {@link #verify} must be called before the next entry. */
@@ -93,6 +110,7 @@ public final class ReplayCheck {
     /** Notes an entry that was applied. */
     public void onApplied(long term, long index, boolean isExecuted) {
         hasChanged |= isExecuted;
+        coverage.onApplied(index, isExecuted);
         StoredDigest wanted = expected;
         if (wanted != null) {
             isDue = index == wanted.entry().index() && term == wanted.entry().term();
@@ -150,6 +168,7 @@ public final class ReplayCheck {
     private void judge(Witnesses before, StoredDigest found) {
         Witnesses after = before.compare(found);
         if (after.confirm()) {
+            coverage.onConfirmed();
             pass(found);
         } else {
             expected = after.next().orElseThrow(this::refusal);
@@ -203,6 +222,12 @@ public final class ReplayCheck {
 
     /** What the next start is to expect; from any thread. */
     Optional<StoredDigest> newest() {
-        return Optional.ofNullable(newest);
+        return Optional.ofNullable(newest).map(digest -> digest.withMarks(coverage.isUnchecked(), 0));
+    }
+
+    /** The same when the node applies no more entries, and its log ends at this index; from any thread. */
+    Optional<StoredDigest> last(long lastIndex) {
+        long limit = coverage.limitAtEnd(!isPending(), lastIndex);
+        return newest().map(digest -> digest.withMarks(digest.isUnchecked(), limit));
     }
 }

@@ -129,10 +129,9 @@ public final class StateDigests<R> {
 
     /** The state machine's digest as of now, if the state is checked and has reached this index; from any thread. */
     Mono<StoredDigest> present(long index) {
-        Supplier<Optional<StoredDigest>> reader =
-                () -> check.isOn() && !check.isPending() && isAtLastEntry && lastIndex >= index
-                        ? Optional.of(new StoredDigest(new EntryId(lastTerm, lastIndex), replica.stateDigest()))
-                        : Optional.empty();
+        Supplier<Optional<StoredDigest>> reader = () -> check.canWitness() && isAtLastEntry && lastIndex >= index
+                ? Optional.of(new StoredDigest(new EntryId(lastTerm, lastIndex), replica.stateDigest()))
+                : Optional.empty();
         return Mono.defer(() -> group.threads().look(reader))
                 .subscribeOn(group.loop())
                 .flatMap(Mono::justOrEmpty)

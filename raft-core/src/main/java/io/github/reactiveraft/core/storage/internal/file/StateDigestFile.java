@@ -24,7 +24,7 @@ public final class StateDigestFile {
 
     private static final Logger LOG = LoggerFactory.getLogger(StateDigestFile.class);
     private static final long MAGIC = 0x3147_4944_4641_5246L;
-    private static final int BODY_BYTES = 40;
+    private static final int BODY_BYTES = 49;
 
     private final Disk disk;
     private final long writer;
@@ -39,14 +39,16 @@ public final class StateDigestFile {
 
     /**
      * Takes over the digest of the former start. Call it before the present start is durable: the file then counts for
-     * both. Any other file is deleted, because a bad sector in it would fail every write.
+     * both. Any other file is deleted, because a bad sector in it would fail every write. The file loses its
+     * {@link StoredDigest#appliedLimit}, because this run may apply more; {@link #stored} still has it.
      */
     public void takeOver(long formerWriter) throws IOException {
         StoredDigest found = read(formerWriter);
         if (found == null) {
             AtomicFile.deleteIfExists(disk, NAME);
         } else {
-            write(found, formerWriter);
+            write(found.withMarks(found.isUnchecked(), 0), formerWriter);
+            stored = found;
         }
     }
 
@@ -55,7 +57,8 @@ public final class StateDigestFile {
             ByteBuffer block = AtomicFile.read(disk, NAME, ChecksummedBlock.OVERHEAD + BODY_BYTES);
             ByteBuffer body = ChecksummedBlock.body(block, MAGIC, disk.locate(NAME), 0);
             List<Long> writers = List.of(body.getLong(), body.getLong());
-            StoredDigest found = new StoredDigest(new EntryId(body.getLong(), body.getLong()), body.getLong());
+            EntryId entry = new EntryId(body.getLong(), body.getLong());
+            StoredDigest found = new StoredDigest(entry, body.getLong(), body.get() != 0, body.getLong());
             return writers.contains(formerWriter) ? found : null;
         } catch (IOException | StorageException | BufferUnderflowException | IllegalArgumentException lost) {
             LOG.info("{} is incomplete or unreadable, so this start does not check its replay", disk.locate(NAME));
@@ -77,6 +80,7 @@ public final class StateDigestFile {
         stored = digest;
         ByteBuffer body = ChecksummedBlock.start(BODY_BYTES).putLong(writer).putLong(formerWriter);
         body.putLong(digest.entry().term()).putLong(digest.entry().index()).putLong(digest.value());
+        body.put((byte) (digest.isUnchecked() ? 1 : 0)).putLong(digest.appliedLimit());
         try (DiskFile file = disk.open(NAME, true)) {
             file.write(0, ChecksummedBlock.finish(body, MAGIC));
             hasWarned = false;
