@@ -14,7 +14,7 @@ class PausedRestoreTest {
 
     record Renew(String customer) implements Command<Void> {}
 
-    record Rewrite(String customer) implements Command<Void> {}
+    record Rewrite(String customer) implements Command<String> {}
 
     record Charge(String customer) {}
 
@@ -30,7 +30,7 @@ class PausedRestoreTest {
                 tx.emit(new Charge(order.customer()));
             })
             .voidCommand(Renew.class, (renew, tx) -> tx.emit(new Charge(renew.customer())))
-            .voidCommand(
+            .command(
                     Rewrite.class,
                     (row, tx) -> tx.put(
                             TRIALS,
@@ -52,7 +52,7 @@ class PausedRestoreTest {
     @Test
     void nothingRunsOrExpiresUntilTheServiceIsResumedEvenAfterARestart() {
         Member paused = copy();
-        paused.submit(new Rewrite("ann"));
+        assertThat(paused.submit(new Rewrite("ann"))).isEqualTo("new");
         Member copy = paused.restartedAs(SERVICE);
         copy.advance(Duration.ofDays(1));
 

@@ -71,4 +71,15 @@ class ClientBudgetTest {
         assertThat(budget.hasRoomForStream(group(), MIB)).isTrue();
         assertThat(budget.hasRoomForStream(group(), MIB + 1)).isFalse();
     }
+
+    @Test
+    void callsThatHaveEndedGiveBackExactlyWhatTheyTook() {
+        Admission group = group();
+        for (int call = 0; call < 10; call++) {
+            budget.admit(group, 100);
+            budget.release(group, 100);
+        }
+
+        assertThat(fill(group, 0)).isEqualTo(8 * 1024);
+    }
 }

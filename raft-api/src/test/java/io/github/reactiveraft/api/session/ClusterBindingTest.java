@@ -314,6 +314,19 @@ class ClusterBindingTest implements ClusterBinding.Nodes {
         assertThat(failures).containsExactly(ofSource, ofEnd);
     }
 
+    @Test
+    void answerThatWasOvertakenDoesNotLowerTheAcknowledgedIndex() {
+        connectToOwn();
+        ClusterPin pin = binding.pin();
+        pin.acknowledged(0, 5);
+
+        pin.acknowledged(5, 9);
+        pin.acknowledged(5, 7);
+        pin.acknowledged(5, 5);
+
+        assertThat(pin.acknowledgedIndex()).isEqualTo(9);
+    }
+
     private List<String> bestInformed() {
         List<String> found = new ArrayList<>();
         clock.advanceTimeBy(Duration.ofSeconds(1));

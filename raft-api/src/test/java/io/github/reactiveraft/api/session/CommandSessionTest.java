@@ -13,6 +13,7 @@ import io.github.reactiveraft.api.RaftException.Rejected;
 import io.github.reactiveraft.api.RaftException.ResultLost;
 import io.github.reactiveraft.api.RaftException.SessionExpired;
 import io.github.reactiveraft.api.RaftException.Unavailable;
+import io.github.reactiveraft.api.internal.RefusalListener;
 import io.github.reactiveraft.api.model.Ticket;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -299,6 +300,33 @@ class CommandSessionTest {
         assertThat(heard).hasSize(2).endsWith("a");
         assertThat(heard.get(0)).isInstanceOf(Overloaded.class);
         assertThat(sent.get(sent.size() - 1).ticket()).isEqualTo(new Ticket(7, Ticket.MAX_LAG + 2, Ticket.MAX_LAG));
+    }
+
+    @Test
+    void simulationHearsOfARefusalButNotOfAnUnknownOutcome() {
+        List<Ticket> refused = new ArrayList<>();
+        class Listening extends VirtualTimeScheduler implements RefusalListener {
+            Listening() {
+                super(false);
+            }
+
+            @Override
+            public void onRefused(Ticket ticket, RaftException refusal) {
+                refused.add(ticket);
+            }
+        }
+        session = new CommandSession(
+                Mono.just(7L),
+                () -> new Pauses(PAUSE, PAUSE, leaders.asFlux(), false, clock),
+                TIMEOUT,
+                new Listening());
+        submit();
+        submit();
+
+        fail(0, new OutcomeUnknown("no answer", null));
+        fail(1, new Unavailable("hands over"));
+
+        assertThat(refused).containsExactly(sent.get(1).ticket());
     }
 
     private CommandSession session(Duration timeout) {

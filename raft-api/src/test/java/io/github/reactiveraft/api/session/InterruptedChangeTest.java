@@ -111,6 +111,22 @@ class InterruptedChangeTest implements QuietGateway, GroupConnector {
         assertThat(failure(RaftException.Rejected.class).isDefinitelyNotDone()).isTrue();
     }
 
+    @Test
+    void stepsThatWereTakenWhileNoMemberWasConnectedAreToldAtTheEnd() {
+        answers.add(Flux.error(new RaftException.Unavailable("The connection was closed")));
+        answers.add(Flux.empty());
+        List<MemberStep> steps = new ArrayList<>();
+
+        run(connect("main", new CatalogCodecs())
+                .admin()
+                .changeMembers(Members.of("n2"))
+                .doOnNext(steps::add));
+
+        assertThat(steps)
+                .extracting(step -> step.member().value() + " " + step.kind().name())
+                .containsExactly("n2 ADDED", "n2 PROMOTED", "n1 DEMOTED", "n1 REMOVED");
+    }
+
     private Flux<MemberStep> changeMembers() {
         return connect("main", new CatalogCodecs()).admin().changeMembers(WANTED);
     }

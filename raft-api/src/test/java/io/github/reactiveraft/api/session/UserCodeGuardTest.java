@@ -222,6 +222,22 @@ class UserCodeGuardTest {
         assertThat(guards.get(0).scanUnsafe(Scannable.Attr.PARENT)).isNull();
     }
 
+    @Test
+    void callFromTheApplicationsOwnThreadIsNoRoundOfTheTurnThatAnswersIt() {
+        Mono<Integer> refused = UserCodeGuard.around(Mono.error(new IllegalStateException("full")));
+
+        Runnable end = SignalTurn.simulate(VirtualTimeScheduler::create);
+        try {
+            UserCodeGuard.around(Mono.empty())
+                    .then(refused.doOnError(told::add).retry(1_000))
+                    .subscribe();
+        } finally {
+            end.run();
+        }
+
+        assertThat(told).hasSize(64);
+    }
+
     /** Throws at its first value. */
     private final class Throwing implements CoreSubscriber<Integer> {
 

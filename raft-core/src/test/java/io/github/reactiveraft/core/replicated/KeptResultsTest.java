@@ -1,5 +1,6 @@
 package io.github.reactiveraft.core.replicated;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.reactiveraft.api.ApplyContext;
@@ -178,5 +179,20 @@ class KeptResultsTest {
             assertThat(isKept(session, sequence, sequence - 1)).isEqualTo(kept[sequence]);
         }
         assertThat(fresh.executed).isEqualTo(1);
+    }
+
+    @Test
+    void sessionThatMakesRoomForAnotherTakesItsResultsWithIt() {
+        SessionTable<String> sessions = new SessionTable<>();
+        sessions.open(1, 10_000, now);
+        sessions.answered(requireNonNull(sessions.touch(1, now)), 1, new CachedReply<>("a", 1));
+        for (int id = 2; id <= SessionTable.MAX_COUNT; id++) {
+            sessions.open(id, 10_000, now);
+        }
+        assertThat(sessions.replyBytes()).isPositive();
+
+        sessions.open(SessionTable.MAX_COUNT + 1L, 10_000, now);
+
+        assertThat(sessions.replyBytes()).isZero();
     }
 }

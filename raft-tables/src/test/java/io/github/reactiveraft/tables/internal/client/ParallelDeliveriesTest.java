@@ -169,6 +169,21 @@ class ParallelDeliveriesTest {
         assertThat(OrderingKeys.describe("x".repeat(61))).isEqualTo("the key " + "x".repeat(60) + "...");
     }
 
+    @Test
+    void onlyTheSubscribersOfAWorkerCountAsItsOwn() {
+        List<Boolean> found = new ArrayList<>();
+        Mono<Void> probe = Mono.deferContextual(context -> {
+            found.add(RunningEffects.isOfWorker(context));
+            return Mono.empty();
+        });
+
+        probe.subscribe();
+        consume(List.of(event(1, 1)), probe);
+        time.advanceTimeBy(TICK);
+
+        assertThat(found).containsExactly(false, true);
+    }
+
     private void consume(List<BuiltIn.Waiting> claimed, Mono<Void> effect) {
         group.inTurn(BuiltIn.Claim.class, batch(claimed));
         workers.add(client.consume(MAILER, 1_000, delivery -> {

@@ -18,6 +18,7 @@ import io.github.reactiveraft.api.model.RaftResponse.Refused;
 import io.github.reactiveraft.api.model.Ticket;
 import io.github.reactiveraft.api.spi.BatchItem;
 import io.github.reactiveraft.api.spi.BatchOutcome;
+import io.github.reactiveraft.core.protocol.ViewBuilder;
 import io.github.reactiveraft.core.runtime.Bench;
 import io.github.reactiveraft.core.runtime.ScriptedPeer;
 import io.github.reactiveraft.core.runtime.internal.loop.StatusPublisher;
@@ -35,13 +36,14 @@ class BatchForwardingTest {
 
     private final Bench bench = new Bench();
     private final List<Object> heard = new ArrayList<>();
+    private final StatusPublisher publisher =
+            new StatusPublisher(view(Role.FOLLOWER, N2, 5), new NOPLoggerFactory(), "n1");
     private final LeaderForwarding forwarding;
     private int lastSequence;
 
     BatchForwardingTest() {
         bench.carriesMessages = true;
         bench.n2.isReliable = true;
-        StatusPublisher publisher = new StatusPublisher(view(Role.FOLLOWER, N2, 5), new NOPLoggerFactory(), "n1");
         forwarding = new LeaderForwarding(bench.group(), bench.transport(), publisher, Mono::subscribe);
     }
 
@@ -145,6 +147,32 @@ class BatchForwardingTest {
 
         assertThatThrownBy(() -> ForwardedBatch.decode(whole.slice(0, whole.length() - 1)))
                 .isInstanceOf(RaftException.Rejected.class);
+    }
+
+    @Test
+    void leaderOfANewTermIsAskedAgainWhetherItKnowsBatches() {
+        submit(1);
+        bench.n2.calls().get(0).answer(ForwardedAnswers.failed(new RaftException.Rejected("unknown question", null)));
+
+        publisher.stepped(
+                ViewBuilder.from(view(Role.FOLLOWER, N2, 5)).term(8, N2).build());
+        submit(1);
+
+        assertThat(bench.n2.calls()).hasSize(4);
+        assertThat(bench.n2.calls().get(2).request())
+                .isEqualTo(bench.n2.calls().get(0).request());
+    }
+
+    @Test
+    void isBlockedOnlyWhileTheLinkIsFull() {
+        submit(1);
+        assertThat(forwarding.isBlocked()).isFalse();
+
+        forwarding
+                .submit(N2, ticket(2), Bytes.of(new byte[64 * 1024]), () -> true)
+                .subscribe();
+
+        assertThat(forwarding.isBlocked()).isTrue();
     }
 
     private ScriptedPeer.Call batchOfThree() {
