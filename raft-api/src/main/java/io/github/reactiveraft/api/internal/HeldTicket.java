@@ -79,7 +79,7 @@ public final class HeldTicket {
         giveBack();
     }
 
-    /** Called before the first attempt of a command that is marked by {@link OwnSession}. */
+    /** Called before the first attempt of a command that is marked by {@code OwnSession}. */
     public void useOwnSession() {
         needsOwnSession = true;
     }

@@ -5,7 +5,6 @@ import io.github.reactiveraft.api.RaftException.OutcomeUnknown;
 import io.github.reactiveraft.api.RaftException.SessionExpired;
 import io.github.reactiveraft.api.internal.ClientSessions;
 import io.github.reactiveraft.api.internal.HeldTicket;
-import io.github.reactiveraft.api.internal.OwnSession;
 import io.github.reactiveraft.api.internal.RefusalListener;
 import io.github.reactiveraft.api.internal.Tuning;
 import io.github.reactiveraft.api.internal.compat.LegacyOverload;

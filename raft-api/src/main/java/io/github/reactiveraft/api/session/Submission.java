@@ -2,7 +2,6 @@ package io.github.reactiveraft.api.session;
 
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.internal.HeldTicket;
-import io.github.reactiveraft.api.internal.OwnSession;
 import io.github.reactiveraft.api.internal.RetryScope;
 import java.util.ArrayList;
 import java.util.Collections;

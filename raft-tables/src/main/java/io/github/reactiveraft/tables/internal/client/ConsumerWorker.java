@@ -2,7 +2,7 @@ package io.github.reactiveraft.tables.internal.client;
 
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.ReadMode;
-import io.github.reactiveraft.api.internal.OwnSession;
+import io.github.reactiveraft.api.session.OwnSession;
 import io.github.reactiveraft.api.session.SubscriberHooks;
 import io.github.reactiveraft.api.session.UserCodeGuard;
 import io.github.reactiveraft.tables.Command;

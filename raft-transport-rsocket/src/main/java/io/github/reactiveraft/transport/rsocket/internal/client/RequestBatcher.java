@@ -1,9 +1,9 @@
 package io.github.reactiveraft.transport.rsocket.internal.client;
 
-import io.github.reactiveraft.api.internal.OwnSession;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.Ticket;
 import io.github.reactiveraft.api.session.BatchPacing;
+import io.github.reactiveraft.api.session.OwnSession;
 import io.github.reactiveraft.api.spi.BatchItem;
 import io.github.reactiveraft.transport.rsocket.internal.wire.Batch;
 import io.github.reactiveraft.transport.rsocket.internal.wire.ClientErrors;

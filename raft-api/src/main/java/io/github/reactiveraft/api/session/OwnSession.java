@@ -1,4 +1,4 @@
-package io.github.reactiveraft.api.internal;
+package io.github.reactiveraft.api.session;
 
 import reactor.util.context.Context;
 import reactor.util.context.ContextView;
