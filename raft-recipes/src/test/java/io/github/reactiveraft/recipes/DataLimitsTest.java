@@ -124,6 +124,29 @@ class DataLimitsTest {
         assertThat(machine.usage().usedBytes() - usedInVersion1).isBetween(500_000L, 700_000L);
     }
 
+    @Test
+    void itemCannotBeOfferedToAQueueWithAnOverlongName() {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> new QueueRules.Offer("q".repeat(2 * Limits.TEXT_LENGTH), EncodedValue.EMPTY, 0))
+                .withMessageContaining("The length of a name");
+    }
+
+    @Test
+    void atTheQuotaOnlyARateLimitThatHasABucketOrADebtGivesPermits() {
+        TokenBucketRules.Rate rate = new TokenBucketRules.Rate(10, 1_000);
+        apply(new QuotaRules.Announce(new QuotaRules.Share("n1", QuotaRules.LEAST_BYTES), List.of("n1")));
+        apply(new TokenBucketRules.Take("bucket", rate, 1, 0));
+        apply(LegacyRateLimitRules.reserve(new TokenBucketRules.Take("debt", rate, 1, 0)));
+        apply(new QueueRules.Offer("q", bytes(Limits.VALUE_BYTES), 0));
+
+        assertThat(apply(new TokenBucketRules.Take("new", rate, 1, 0)))
+                .asString()
+                .contains("which is their limit");
+        assertThat(Stream.of("bucket", "debt")
+                        .map(name -> (RateDecision) apply(new TokenBucketRules.Take(name, rate, 1, 0))))
+                .allMatch(RateDecision::isAllowed);
+    }
+
     /** A row takes 256 bytes and its value, and the heap has a reserve of 100. */
     @ParameterizedTest
     @CsvSource({

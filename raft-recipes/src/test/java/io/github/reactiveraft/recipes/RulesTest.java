@@ -251,6 +251,17 @@ class RulesTest {
                 .isEqualTo(2);
     }
 
+    @Test
+    void clientOfTheFormerReleaseGetsThePermitsThatABucketHasLeft() {
+        TokenBucketRules.Rate rate = new TokenBucketRules.Rate(10, 10_000);
+        state.apply(new TokenBucketRules.Take("r", rate, 4, 0));
+        LegacyRateLimitRules.Reserve four =
+                LegacyRateLimitRules.reserve(new TokenBucketRules.Take("r", rate, 4, 5_000));
+
+        assertThat(state.apply(four).value()).isZero();
+        assertThat(state.apply(four).value()).isEqualTo(2_000);
+    }
+
     private RateDecision take(long capacity, long period, long permits) {
         return state.apply(new TokenBucketRules.Take("r", new TokenBucketRules.Rate(capacity, period), permits, 0));
     }

@@ -9,6 +9,7 @@ import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.RaftRequest;
 import io.github.reactiveraft.api.model.Ticket;
 import io.github.reactiveraft.core.runtime.Adder;
+import io.github.reactiveraft.core.runtime.internal.proposal.CommandAdmission;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -80,5 +81,13 @@ class UrgentCommandTest extends FrontendFixture {
         lab.commitAll();
 
         assertThat(heard).containsExactly(RaftException.Overloaded.class, "done");
+    }
+
+    @Test
+    void largeCommandDoesNotGoFirstWhateverTheStateMachineSays() {
+        CommandAdmission admission = new CommandAdmission(bench.group(), refusal -> refusal, payload -> true, 100);
+
+        assertThat(admission.mayGoFirst(Bytes.of(new byte[100]))).isTrue();
+        assertThat(admission.mayGoFirst(Bytes.of(new byte[101]))).isFalse();
     }
 }

@@ -89,6 +89,16 @@ class NodeDiscoveryTest {
         assertThat(isProvenBySurvey()).isFalse();
     }
 
+    @Test
+    void memberThatAnswersOverItsLinkIsNotAskedOverAnotherConnection() {
+        ClusterLinks links = cluster.connect(first);
+        links.connection(second.endpoint()).block(Peers.SOON);
+
+        discovery(links).report(second.endpoint().toString()).block(Peers.SOON);
+
+        assertThat(second.asked).containsExactly(Operation.IDENTITY);
+    }
+
     /** The second case is a node that has fallen back to a term which the client knows to be over. */
     @ParameterizedTest
     @ValueSource(ints = {0, 2})
