@@ -74,6 +74,11 @@ final class Member {
         return bootstrapped(new Member(service, false));
     }
 
+    /** The same before its first entry, so it has no schema yet. */
+    static Member blank(Service service) {
+        return new Member(service, false);
+    }
+
     static Member of(Service service, GroupId group) {
         return bootstrapped(new Member(() -> service.machineFor(group), true));
     }

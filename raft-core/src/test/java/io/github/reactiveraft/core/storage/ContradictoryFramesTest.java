@@ -10,6 +10,7 @@ import io.github.reactiveraft.api.spi.LogStorage;
 import io.github.reactiveraft.api.spi.LogWrite;
 import io.github.reactiveraft.core.storage.internal.log.Frame;
 import io.github.reactiveraft.core.storage.internal.log.Segment;
+import io.github.reactiveraft.core.storage.internal.log.SegmentHeader;
 import io.github.reactiveraft.core.storage.internal.log.SegmentReadBuffer;
 import io.github.reactiveraft.core.storage.internal.log.SegmentScan;
 import java.io.IOException;
@@ -85,6 +86,19 @@ class ContradictoryFramesTest {
                 frame -> with(frame, 5, 2, frame.groupStart() - 1, 2));
 
         assertDamage("no valid frame", 4);
+    }
+
+    @Test
+    void nextFileMustContinueAFrameOfWhichOnlyTheHeaderIsValid() throws IOException {
+        rewrite(
+                frame -> frame.kind() == Frame.SYNCED && frame.index() == 7,
+                frame -> new Frame(
+                        frame.position(), frame.kind(), 0, 0, frame.payloadChecksum() + 1, 7, frame.groupStart(), 3));
+        Disk disk = Disk.in(directory);
+        Segment.create(disk, new SegmentHeader(2, 9, 3, 4096, false, Segment.ownerOf(disk, SEGMENT)))
+                .close();
+
+        assertDamage("after index 8 of term 3, but the files before it end with index 6", 6);
     }
 
     private static Frame with(Frame frame, long index, int count, long groupStart, long previousTerm) {

@@ -181,6 +181,18 @@ class ForwardWindowTest {
         assertThat(sent.get(8).answer().currentSubscriberCount()).isZero();
     }
 
+    @Test
+    void commandsThatHaveLeftDoNotCountTowardsAFullBatch() {
+        takesBatches = true;
+        ForwardWindow window = withPings(Mono.just(true));
+        submit(window, 0, 1 << 20);
+        sent.remove(0).answer().tryEmitValue(Bytes.empty());
+
+        IntStream.range(0, 11).forEach(number -> submit(window, number, 10));
+
+        assertThat(sent).hasSize(8);
+    }
+
     /** The link carries one request after the other, and a ping waits behind them. */
     private Mono<?> pongAfterMillisPerCommand(long millis) {
         AtomicInteger carriedCount = new AtomicInteger();
