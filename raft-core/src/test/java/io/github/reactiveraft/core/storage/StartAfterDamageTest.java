@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import io.github.reactiveraft.api.model.Recovered;
 import io.github.reactiveraft.api.spi.LogStorage;
 import io.github.reactiveraft.core.storage.internal.snapshot.SnapshotName;
 import java.io.IOException;
@@ -51,6 +52,17 @@ class StartAfterDamageTest {
         assertThat(warningsOfAStart(unsafe)).anyMatch(line -> line.contains("a file system of the type tmpfs"));
     }
 
+    @Test
+    void lastFileOfWhichNothingIsReadableMayHaveHadEntries() throws IOException {
+        GoldenFiles.write(directory);
+        Files.write(directory.resolve("segment-0000000003-0000000000000000007.log"), new byte[4096]);
+
+        Recovered found = start(directory);
+
+        assertThat(found.lastIndex()).isEqualTo(6);
+        assertThat(found.isDoubtful()).isTrue();
+    }
+
     /** Uses the shared memory of Linux, where there is one. */
     static final class InMemory implements TempDirFactory {
 
@@ -76,10 +88,11 @@ class StartAfterDamageTest {
         return lines.list.stream().map(ILoggingEvent::getFormattedMessage).toList();
     }
 
-    private static void start(Path data) {
+    private static Recovered start(Path data) {
         LogStorage log = RaftStorage.in(data).with(new StorageSettings(4096)).log();
-        log.open(GoldenFiles.IDENTITY);
+        Recovered found = log.open(GoldenFiles.IDENTITY);
         log.close();
+        return found;
     }
 
     private List<String> logFiles() throws IOException {
