@@ -67,8 +67,17 @@ public final class RunningNode<C, Q, R> implements RaftNode<C, Q, R> {
                 recovered,
                 StoredBinding.read(parts, recovered, ClusterOptions.DEFAULTS),
                 machine,
-                GroupContext.of(parts, MachineThreads.LOOP),
-                LeaderPolicy.DEFAULTS);
+                GroupContext.of(parts, MachineThreads.LOOP));
+    }
+
+    /** Builds a node with the default rules for who leads; nothing runs yet. */
+    public RunningNode(
+            NodeParts parts,
+            Recovered recovered,
+            ClusterBindingState binding,
+            StateMachine<C, Q, R> machine,
+            GroupContext context) {
+        this(parts, recovered, binding, machine, context, LeaderPolicy.DEFAULTS);
     }
 
     /**
