@@ -70,7 +70,12 @@ public final class RunningNode<C, Q, R> implements RaftNode<C, Q, R> {
                 GroupContext.of(parts, MachineThreads.LOOP));
     }
 
-    /** Builds a node with the default rules for who leads; nothing runs yet. */
+    /**
+     * Builds a node with the default rules for who leads; nothing runs yet.
+     *
+     * @hidden because its parameters are internal types
+     */
+    @SuppressWarnings({"exports", "InvalidBlockTag"})
     public RunningNode(
             NodeParts parts,
             Recovered recovered,
