@@ -1,4 +1,4 @@
-/** A replicated counter in one file, to copy. */
+/** A replicated counter to copy: in one process, and as three. */
 @NullMarked
 package io.github.reactiveraft.examples.quickstart;
 
