@@ -4,7 +4,7 @@ import io.github.reactiveraft.api.RaftSettings;
 import io.github.reactiveraft.api.SnapshotPolicy;
 import org.springframework.context.annotation.Bean;
 
-/** What docs/develop/spring.md shows about settings without a property. */
+/** What docs/reference/settings.md shows about settings without a property. */
 class CustomizerExample {
 
     // snippet: customizer

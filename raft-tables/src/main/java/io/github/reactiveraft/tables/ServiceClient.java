@@ -420,7 +420,7 @@ public final class ServiceClient {
     /**
      * Consumes events like {@link #consume(DurableConsumer, Function)}, but runs several effects at a time. Events with
      * equal {@link DurableConsumer#orderedBy ordering keys} run one after the other, in their order, and hold up no
-     * others. For the limits, see {@code docs/develop/consumers.md}.
+     * others. For the limits, see {@code docs/reference/consumers.md}.
      *
      * <pre>{@code
      * shop.consume(PAYMENTS, 64, delivery -> provider.charge(delivery.event(), delivery.id()))

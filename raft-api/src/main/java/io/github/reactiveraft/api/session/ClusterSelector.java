@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides from the reports of nodes which cluster a client works with; see {@code docs/develop/client.md}. All nodes
+ * Decides from the reports of nodes which cluster a client works with; see {@code docs/reference/clients.md}. All nodes
  * without an id count as one cluster. Used by one thread.
  */
 final class ClusterSelector {

@@ -9,7 +9,6 @@ import org.reactivestreams.Publisher;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-// snippet: state-machine
 /** Adds up what it is given; answers and tells its watchers the total. */
 public final class Tally implements StateMachine<Long, String, Long> {
 
@@ -54,4 +53,3 @@ public final class Tally implements StateMachine<Long, String, Long> {
         return Codec.int64();
     }
 }
-// end

@@ -55,9 +55,6 @@ public final class TallyNode {
 
     /** Adds 5 on any member, then reads. */
     public static Mono<Long> use(RaftNode<Long, String, Long> node) {
-        // snippet: use
-        Mono<Long> total = node.submit(5L).then(node.read("total"));
-        // end
-        return total;
+        return node.submit(5L).then(node.read("total"));
     }
 }

@@ -19,7 +19,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.test.StepVerifier;
 
-/** What docs/develop/state-machine.md shows about a new field of a command. */
+/** What docs/develop/command-versions.md shows about a new field of a command. */
 @ExtendWith(RaftClusterExtension.class)
 class CommandVersionTest {
 

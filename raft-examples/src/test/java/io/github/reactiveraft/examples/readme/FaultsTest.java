@@ -17,7 +17,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.test.StepVerifier;
 
-/** What docs/develop/testing.md shows about breaking things. */
+/** What docs/reference/test-kit.md shows about breaking things. */
 @ExtendWith(RaftClusterExtension.class)
 class FaultsTest {
 

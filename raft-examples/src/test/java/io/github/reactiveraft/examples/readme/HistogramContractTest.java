@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
-/** What docs/develop/state-machine.md shows about large snapshots and digests. */
+/** What docs/develop/own-codecs.md shows about large snapshots and digests. */
 class HistogramContractTest implements StateMachineContract<Long, Long, Long> {
 
     @Override

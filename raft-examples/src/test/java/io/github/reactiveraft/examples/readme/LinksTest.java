@@ -42,6 +42,24 @@ class LinksTest {
         assertThat(broken).isEmpty();
     }
 
+    /** The index is also the navigation of the site. Decision records have an index of their own. */
+    @Test
+    void indexListsEveryPageOnce() throws IOException {
+        Path index = DOCS.resolve("README.md");
+        Path decisions = DOCS.resolve("internals/adr");
+        List<Path> listed = RELATIVE_LINK
+                .matcher(prose(index))
+                .results()
+                .map(link -> index.resolveSibling(link.group(1)))
+                .toList();
+        List<Path> pages = pages(DOCS, Integer.MAX_VALUE).stream()
+                .filter(page -> !page.equals(index))
+                .filter(page -> !page.startsWith(decisions) || page.endsWith("README.md"))
+                .toList();
+
+        assertThat(listed).containsAll(pages).doesNotHaveDuplicates();
+    }
+
     private static List<Path> pages(Path directory, int depth) throws IOException {
         try (Stream<Path> files = Files.walk(directory, depth)) {
             return files.filter(file -> file.toString().endsWith(".md"))

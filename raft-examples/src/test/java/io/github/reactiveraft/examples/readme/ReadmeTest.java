@@ -59,47 +59,36 @@ class ReadmeTest {
     /** Whoever copies a test has to know where its names come from. */
     @Test
     void snippetsAboutTestsShowTheirImports() throws IOException {
-        Matcher snippets = SNIPPET.matcher(Files.readString(DOCS.resolve("develop/testing.md")));
-        while (snippets.find()) {
-            String code = region(source(snippets.group(1)), snippets.group(2));
-            assertThat(snippets.group(3)).isEqualTo(imports(source(snippets.group(1)), code) + code);
+        for (String page : List.of("develop/testing.md", "develop/linearizability.md", "reference/test-kit.md")) {
+            Matcher snippets = SNIPPET.matcher(Files.readString(DOCS.resolve(page)));
+            while (snippets.find()) {
+                String code = region(source(snippets.group(1)), snippets.group(2));
+                assertThat(snippets.group(3)).isEqualTo(imports(source(snippets.group(1)), code) + code);
+            }
         }
     }
 
     @Test
     void readmeShowsWhatItTakes() throws IOException {
         assertThat(snippets(README)).containsExactly("counter", "test", "timer", "votes", "appends");
-        assertThat(snippets(DOCS.resolve("develop/testing.md")))
-                .containsExactly(
-                        "test",
-                        "contract",
-                        "full-disk",
-                        "code-times",
-                        "linearizability",
-                        "watch",
-                        "drive",
-                        "no-majority",
-                        "service-tester",
-                        "service-releases",
-                        "hosts");
-        assertThat(snippets(DOCS.resolve("develop/state-machine.md")))
-                .containsExactly(
-                        "auction",
-                        "use",
-                        "test",
-                        "state-machine",
-                        "use",
-                        "chunks",
-                        "digest",
-                        "wakeup",
-                        "command",
-                        "versions",
-                        "upgrade");
+        assertThat(snippets(DOCS.resolve("develop/project.md"))).containsExactly("counter");
+        assertThat(snippets(DOCS.resolve("develop/first-test.md"))).containsExactly("test");
+        assertThat(snippets(DOCS.resolve("develop/first-cluster.md"))).containsExactly("node");
+        assertThat(snippets(DOCS.resolve("develop/first-change.md"))).containsExactly("change");
+        assertThat(snippets(DOCS.resolve("develop/records.md"))).containsExactly("auction", "use", "test");
+        assertThat(snippets(DOCS.resolve("develop/own-codecs.md"))).containsExactly("chunks", "digest", "wakeup");
+        assertThat(snippets(DOCS.resolve("develop/command-versions.md")))
+                .containsExactly("command", "versions", "upgrade");
         assertThat(snippets(DOCS.resolve("develop/node.md")))
                 .containsExactly("from-file", "start", "join", "health", "main");
         assertThat(snippets(DOCS.resolve("develop/client.md")))
-                .containsExactly("connect", "submit", "outcomes", "read", "position", "compacted");
+                .containsExactly("submit", "outcomes", "read", "position", "compacted", "connect");
         assertThat(snippets(DOCS.resolve("develop/kv.md"))).containsExactly("apply", "watch");
+        assertThat(snippets(DOCS.resolve("develop/testing.md")))
+                .containsExactly("test", "contract", "watch", "drive", "service-releases");
+        assertThat(snippets(DOCS.resolve("develop/linearizability.md"))).containsExactly("linearizability");
+        assertThat(snippets(DOCS.resolve("reference/test-kit.md")))
+                .containsExactly("full-disk", "code-times", "no-majority", "service-tester", "hosts");
     }
 
     @Test

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import reactor.test.StepVerifier;
 
-/** What docs/develop/state-machine.md shows about acting at a set time. */
+/** What docs/develop/own-codecs.md shows about acting at a set time. */
 @ExtendWith(RaftClusterExtension.class)
 class WakeupTest {
 

@@ -2,6 +2,7 @@ package io.github.reactiveraft.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.reactiveraft.examples.quickstart.CounterNodeApp;
 import io.github.reactiveraft.examples.readme.TallyNode;
 import io.github.reactiveraft.processes.ChildProcess;
 import java.io.File;
@@ -18,13 +19,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A project outside the checkout has exactly the POM and the code of the manual, and gets the library from the release
- * folder. The oldest Maven builds it, because that one needs the versions of the plugins.
+ * A project outside the checkout has the POM and the code of the manual, and gets the library from the release folder.
+ * The oldest Maven builds it, because that one needs the versions of the plugins.
  */
 class ConsumerIT {
 
-    private static final String EXAMPLE =
-            "../../raft-examples/src/%s/java/io/github/reactiveraft/examples/readme/%s.java";
+    private static final String EXAMPLE = "../../raft-examples/src/%s/java/io/github/reactiveraft/examples/%s.java";
 
     @TempDir
     Path project;
@@ -32,6 +32,8 @@ class ConsumerIT {
     @Test
     void buildsAndPassesItsTest() throws IOException {
         writeProjectOfTheManual(project, System.getProperty("release.version"));
+        copy("main", "readme/Tally", project);
+        copy("main", "readme/TallyNode", project);
         ConsumerProject consumer = new ConsumerProject(project, Maven.oldest("plain"));
 
         consumer.build(20);
@@ -41,10 +43,24 @@ class ConsumerIT {
                 .map(Path::toString)
                 .anyMatch(jar -> jar.matches(".*native-epoll.*linux-x86_64.jar"))
                 .anyMatch(jar -> jar.matches(".*native-epoll.*linux-aarch_64.jar"));
+        counterAddsWhatIsTyped(consumer);
         nodeAddsUpTo(5, consumer);
         nodeAddsUpTo(10, consumer);
         runsOnTheModulePath(consumer);
         testKitReachesTheModulesFromTheClassPath(consumer);
+    }
+
+    /** Runs a cluster of one member in the project's directory, until its input ends. */
+    private void counterAddsWhatIsTyped(ConsumerProject consumer) throws IOException {
+        List<String> command =
+                new ArrayList<>(List.of("sh", "-c", "cd \"$0\" && echo 5 2 | \"$@\"", project.toString()));
+        String classPath = consumer.path(consumer.jars());
+        command.addAll(ChildProcess.java(
+                "256m", List.of("-cp", classPath, CounterNodeApp.class.getName(), "n1", "n1=127.0.0.1:7010")));
+        try (ChildProcess node = ChildProcess.start(project.resolve("counter"), command)) {
+            assertThat(node.exitCode()).as("%s", node.errLines()).isZero();
+            assertThat(node.outLines()).containsSubsequence("The value is 5", "The value is 7");
+        }
     }
 
     /** Runs the node in the project's directory, and kills it. */
@@ -98,7 +114,7 @@ class ConsumerIT {
                 classes,
                 sources + "module-info.java",
                 sources + "tally/Main.java",
-                String.format(Locale.ROOT, EXAMPLE, "main", "Tally"));
+                String.format(Locale.ROOT, EXAMPLE, "main", "readme/Tally"));
 
         try (ChildProcess node = consumer.java(
                 "node",
@@ -124,13 +140,14 @@ class ConsumerIT {
             assertThat(bom.group()).endsWith(">" + System.getProperty("release.version"));
         }
         Files.writeString(project.resolve("pom.xml"), bom.replaceFirst("<version>" + version));
-        copy("main", "Tally", project);
-        copy("main", "TallyNode", project);
-        copy("test", "TallyTest", project);
+        copy("main", "quickstart/CounterApp", project);
+        copy("main", "quickstart/CounterNodeApp", project);
+        copy("test", "quickstart/CounterTest", project);
     }
 
     private static void copy(String kind, String name, Path project) throws IOException {
         Path sources = Files.createDirectories(project.resolve("src/" + kind + "/java"));
-        Files.copy(Path.of(String.format(Locale.ROOT, EXAMPLE, kind, name)), sources.resolve(name + ".java"));
+        Path example = Path.of(String.format(Locale.ROOT, EXAMPLE, kind, name));
+        Files.copy(example, sources.resolve(example.getFileName()));
     }
 }
