@@ -111,7 +111,11 @@ final class MapperSerializers {
             return new Form(isDeclared, null, Map.of());
         }
 
-        /** The formats of the property apply to that component. */
+        /**
+         * Returns the form of a record that Jackson writes as one of its components, because of {@code @JsonValue}. The
+         * formats of the property that holds the record then apply to that component. If the value is no plain
+         * component, the member is null, and the record gets the mapper's form.
+         */
         private Form ofOneComponent(@Nullable Object member) {
             if (member == null) {
                 return Form.DECLARED;

@@ -38,7 +38,10 @@ final class ClusterRun {
      */
     private static final Duration SIMULATED_FIRST = Duration.ofMinutes(3);
 
-    /** A call that takes longer waits for a later event, and does not keep idle time from being skipped. */
+    /**
+     * No time is skipped while an open call is younger than this, because it may be waiting for a message or a retry.
+     * An older call is taken to wait for a later event, such as a timer, so idle time is skipped again.
+     */
     private static final Duration LONGEST_CALL = Duration.ofSeconds(15);
 
     private final SimMachines cluster;

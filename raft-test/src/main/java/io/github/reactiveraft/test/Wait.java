@@ -205,7 +205,11 @@ final class Wait {
         } while (passed.compareTo(duration) < 0 && (reactorTime != null || !isOver.getAsBoolean()));
     }
 
-    /** How long nothing happens in these clusters or in Reactor's time. It leaves a turn for what comes then. */
+    /**
+     * Returns how much of the remaining time can be skipped, because no timer is due in these clusters or in Reactor's
+     * virtual time. The skip ends one turn before Reactor's next timer or the end of the wait, so that the last turn is
+     * simulated as usual.
+     */
     private Duration idle(List<TimeDriver> clusters, Map<TimeDriver, TimeSkip> skips, Duration left) {
         Duration idle = (reactorTimers == null ? left : reactorTimers.untilNext(left)).minus(TURN);
         for (TimeDriver cluster : clusters) {

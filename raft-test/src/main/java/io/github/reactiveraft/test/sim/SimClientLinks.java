@@ -118,7 +118,10 @@ final class SimClientLinks implements ClusterBinding.Nodes {
         return gateway;
     }
 
-    /** A real client listens to its leader, and by the members it recognises its cluster when that gets an id. */
+    /**
+     * Tells the binding who the members are, which a real client learns from its leader. When a cluster without an id
+     * gets one, the binding recognises by these members that it is still the same cluster.
+     */
     private void onMembers(Members told) {
         SortedMap<NodeId, String> addresses = new TreeMap<>();
         told.voters().forEach(voter -> addresses.put(voter, voter.value()));

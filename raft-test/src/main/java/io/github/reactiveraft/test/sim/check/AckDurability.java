@@ -7,8 +7,9 @@ import io.github.reactiveraft.api.model.RaftRequest.InstallSnapshot;
 import io.github.reactiveraft.api.model.RaftResponse.Appended;
 
 /**
- * A positive answer to an append says only what this request verified (traps: a heartbeat proves nothing about entries
- * that it does not name), and leaves only when the disk holds it with the same terms (figure 2).
+ * Checks a follower's positive answers to appends. An answer may acknowledge only the entries that its request has
+ * verified, so a heartbeat proves nothing about entries that it does not name (§5.3). And it may leave only when the
+ * disk holds those entries with the same terms (figure 2 of the paper).
  */
 public final class AckDurability {
 

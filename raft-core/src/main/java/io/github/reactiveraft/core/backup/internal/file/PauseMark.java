@@ -30,7 +30,10 @@ final class PauseMark implements Consumer<ByteBuffer> {
         writer.write(chunk);
     }
 
-    /** Any other state machine would run as usual, or would not start. */
+    /**
+     * Throws unless the snapshot is that of a service. Only a service understands the mark: another state machine would
+     * ignore it and run unpaused, or would fail to start.
+     */
     void requireService() {
         if (magic.getInt(0) != ServiceBytes.STATE && magic.getInt(0) != ServiceBytes.PAUSED_STATE) {
             throw StorageErrors.identity(

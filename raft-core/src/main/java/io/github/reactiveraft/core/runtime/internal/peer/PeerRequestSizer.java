@@ -46,7 +46,11 @@ public final class PeerRequestSizer {
 
     /** The time of the fastest answer without data. It stands in for the latency of a peer that is never idle. */
     private long fastest = Long.MAX_VALUE;
-    /** How long a request takes that waits only for the sockets, in both directions. */
+    /**
+     * The round trip of the latest request that may have overtaken the data, in nanoseconds. Such a request waits only
+     * for what is already in the sockets, so smaller requests cannot remove that delay, and it counts as latency. It is
+     * 0 while requests are small, and after an answer on an idle connection.
+     */
     private long overtaking;
 
     /** The time of the fastest answer to data. */
