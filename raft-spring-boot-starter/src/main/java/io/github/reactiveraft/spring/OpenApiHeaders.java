@@ -63,7 +63,9 @@ final class OpenApiHeaders implements GlobalOperationCustomizer, GlobalOpenApiCu
             operation.addParametersItem(new HeaderParameter()
                     .name(RequestKey.HEADER)
                     .required(false)
-                    .description("A request that is repeated with the same key runs only once. Send a random UUID.")
+                    .description("A request that is repeated with the same key runs only once. Send a random UUID."
+                            + " A key expires after the service's retention, by default 24 hours."
+                            + " The status 409 is a refusal, and does not mean that the request is still running.")
                     .schema(new StringSchema().minLength(1).maxLength(RequestKey.MAX_LENGTH)));
         }
         if (operation.getResponses() != null) {
