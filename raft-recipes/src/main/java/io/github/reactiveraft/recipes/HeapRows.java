@@ -1,11 +1,11 @@
 package io.github.reactiveraft.recipes;
 
 import io.github.reactiveraft.tables.internal.store.SortedRows;
+import io.github.reactiveraft.tables.internal.store.WideTree;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -17,7 +17,7 @@ final class HeapRows<R extends Row> extends Table<R> {
      */
     private static final int LEAST_CACHED = 64;
 
-    private SortedRows<RowKey, R> rows = SortedRows.empty(Comparator.<RowKey>naturalOrder(), Row::key, Row::expiresAt);
+    private SortedRows<RowKey, R> rows = SortedRows.empty(RowKey::compareTo, Row::key, Row::expiresAt);
 
     private final Map<Long, R> byNumber = new HashMap<>();
 
@@ -29,7 +29,7 @@ final class HeapRows<R extends Row> extends Table<R> {
 
     @Override
     Optional<R> get(RowKey key) {
-        return Optional.ofNullable(rows.get(key));
+        return Optional.ofNullable(byKey().get(key));
     }
 
     @Override
@@ -54,20 +54,22 @@ final class HeapRows<R extends Row> extends Table<R> {
 
     @Override
     Optional<R> first(RowKey from) {
-        return Optional.ofNullable(byKey().ceilingEntry(from))
-                .filter(entry -> entry.getKey().name().equals(from.name())
-                        && entry.getKey().text().equals(from.text()))
-                .map(Map.Entry::getValue);
+        Iterator<R> rest = from(from).iterator();
+        R row = rest.hasNext() ? rest.next() : null;
+        return Optional.ofNullable(row).filter(first -> {
+            RowKey key = first.key();
+            return key.name().equals(from.name()) && key.text().equals(from.text());
+        });
     }
 
     @Override
     Collection<R> from(RowKey key) {
-        return byKey().tailMap(key).values();
+        return byKey().values(key, null, false);
     }
 
     @Override
     Collection<R> between(RowKey from, RowKey to) {
-        return byKey().subMap(from, to).values();
+        return byKey().values(from, to, false);
     }
 
     @Override
@@ -75,7 +77,7 @@ final class HeapRows<R extends Row> extends Table<R> {
         return byKey().values();
     }
 
-    private NavigableMap<RowKey, R> byKey() {
+    private WideTree<RowKey, R> byKey() {
         return rows.byKey();
     }
 
@@ -86,26 +88,23 @@ final class HeapRows<R extends Row> extends Table<R> {
 
     @Override
     StoreWriter.Rest capture() {
-        return new Captured(byKey());
+        return new Captured(byKey(), all());
     }
 
-    private record Captured(NavigableMap<RowKey, ? extends Row> byKey) implements StoreWriter.Rest {
-        @Override
-        public Collection<? extends Row> rows() {
-            return byKey.values();
-        }
-
+    private record Captured(WideTree<RowKey, ? extends Row> byKey, Collection<? extends Row> rows)
+            implements StoreWriter.Rest {
         @Override
         public StoreWriter.Rest from(RowKey key) {
-            return new Captured(byKey.tailMap(key, true));
+            return new Captured(byKey, byKey.values(key, null, false));
         }
     }
 
     @Override
     void put(R row) {
         RowKey key = row.key();
-        R old = rows.get(key);
-        rows = rows.replace(old, row);
+        WideTree.Slot<RowKey, R> slot = byKey().find(key);
+        R old = slot.value();
+        rows = rows.replace(slot, row);
         count(key, 1, bytes(key, row));
         digest += hash(key, row);
         forget(key, old);
@@ -116,9 +115,10 @@ final class HeapRows<R extends Row> extends Table<R> {
 
     @Override
     Optional<R> remove(RowKey key) {
-        R old = rows.get(key);
+        WideTree.Slot<RowKey, R> slot = byKey().find(key);
+        R old = slot.value();
         if (old != null) {
-            rows = rows.replace(old, null);
+            rows = rows.replace(slot, null);
             forget(key, old);
         }
         return Optional.ofNullable(old);

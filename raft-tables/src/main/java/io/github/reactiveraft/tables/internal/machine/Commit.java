@@ -36,8 +36,8 @@ public final class Commit {
         Map<String, Long> eventCounts = new HashMap<>(0);
         for (PendingTransaction.Effect effect : List.copyOf(effects)) {
             if (effect instanceof PendingTransaction.Write write && !isComplete) {
-                TableData data = data(write.table());
-                tables.put(write.table().name(), data.replace(data.get(write.keyBytes()), write.row()));
+                TableData.Slot slot = data(write.table()).find(write.keyBytes());
+                tables.put(write.table().name(), slot.replace(write.row()));
             } else if (effect instanceof PendingTransaction.Emission event) {
                 String topic = event.type().topic();
                 keepForConsumers(

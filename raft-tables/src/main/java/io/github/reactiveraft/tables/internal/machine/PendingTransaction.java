@@ -187,15 +187,15 @@ public final class PendingTransaction extends StateView implements Transaction {
         TableData data = data(types);
         byte[] keyBytes = types.keys().encode(key);
         shard.requireRow(types, key);
-        StoredRow old = row(data, keyBytes);
+        TableData.Slot slot = find(data, keyBytes);
+        StoredRow old = slot.row();
         // With the old key, the garbage collector has one array less to copy.
         StoredRow row =
                 types.checkedRow(old == null ? keyBytes : old.key(), withUnknownFields(types, old, json), expiresAt);
         types.requireStorable(row);
         requireUnique(types, data, old, row);
         write(types, key, row.key(), row);
-        touched.put(
-                types.name(), data.replace(old, scope.hidden().isEmpty() ? row : withHiddenFields(types, row, value)));
+        touched.put(types.name(), slot.replace(scope.hidden().isEmpty() ? row : withHiddenFields(types, row, value)));
         return value;
     }
 
@@ -256,7 +256,8 @@ public final class PendingTransaction extends StateView implements Transaction {
     public <K> boolean remove(Table<K, ?> table, K key) {
         TableDefinition types = state.definition().table(table);
         byte[] keyBytes = types.keys().encode(key);
-        StoredRow old = row(data(types), keyBytes);
+        TableData.Slot slot = find(data(types), keyBytes);
+        StoredRow old = slot.row();
         // A row that got into the wrong shard before its table declared a shard key can still be removed.
         if (old == null) {
             shard.requireRow(types, key);
@@ -269,7 +270,7 @@ public final class PendingTransaction extends StateView implements Transaction {
             return false;
         }
         write(types, key, old.key(), null);
-        touched.put(types.name(), data(types).replace(old, null));
+        touched.put(types.name(), slot.replace(null));
         return true;
     }
 

@@ -47,8 +47,7 @@ public class StateView implements View {
     private @Nullable Lookup latest;
 
     @SuppressWarnings("ArrayRecordComponent")
-    private record Lookup(
-            TableData data, byte[] key, @Nullable StoredRow row) {}
+    private record Lookup(TableData data, byte[] key, TableData.Slot slot) {}
 
     /** @param seesMigrations whether it may use tables in the middle of a migration */
     StateView(ServiceState state, boolean seesMigrations) {
@@ -98,23 +97,23 @@ public class StateView implements View {
         return row.expiresAt() > state.expiredUpTo();
     }
 
-    /** The row of a key, even if it has expired. */
+    /** The place of a key, with its row even if that has expired. */
     @SuppressWarnings("ReferenceEquality") // It would take long to compare the rows of two tables.
-    final @Nullable StoredRow row(TableData data, byte[] key) {
+    final TableData.Slot find(TableData data, byte[] key) {
         state.touch();
         Lookup known = latest;
         if (known != null && known.data() == data && Arrays.equals(known.key(), key)) {
-            return known.row();
+            return known.slot();
         }
-        StoredRow row = data.get(key);
-        latest = new Lookup(data, key, row);
-        return row;
+        TableData.Slot slot = data.find(key);
+        latest = new Lookup(data, key, slot);
+        return slot;
     }
 
     final Optional<StoredRow> liveRow(TableDefinition table, Object key) {
         byte[] bytes = table.keys().encode(key);
         shard.requireRow(table, key);
-        StoredRow row = row(data(table), bytes);
+        StoredRow row = find(data(table), bytes).row();
         return row != null && isLive(row) ? Optional.of(row) : Optional.empty();
     }
 

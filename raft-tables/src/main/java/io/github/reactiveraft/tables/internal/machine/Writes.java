@@ -209,13 +209,13 @@ final class Writes {
         byte[] key = bytes(in);
         byte[] keyJson = bytes(in);
         byte[] value = kind == PUT ? bytes(in) : null;
-        TableData data = state.data(table);
-        StoredRow old = data.get(key);
+        TableData.Slot slot = state.data(table).find(key);
+        StoredRow old = slot.row();
         // With the old key, the garbage collector has one array less to copy.
         StoredRow row = value == null
                 ? null
                 : TablePlace.row(state.definition().table(table), old == null ? key : old.key(), value, in.readLong());
-        state.install(table, data.replace(old, row));
+        state.install(table, slot.replace(row));
         if (keyJson.length > 0) {
             context.watchers().accept(state.change(Changes.tableTopic(table), keyJson, key, row, kind == EXPIRE));
         }

@@ -145,6 +145,18 @@ public final class DiskTable implements TableData {
     }
 
     @Override
+    public Slot find(byte[] key) {
+        return new ReadSlot(this, get(key));
+    }
+
+    private record ReadSlot(DiskTable table, @Nullable StoredRow row) implements Slot {
+        @Override
+        public TableData replace(@Nullable StoredRow next) {
+            return table.replace(row, next);
+        }
+    }
+
+    @Override
     public Collection<StoredRow> select(int index, KeyRange range, boolean isDescending) {
         return rows(layout.range(index, range), isDescending, index == BY_KEY ? layout::row : this::referenced);
     }

@@ -5,14 +5,12 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
-import java.util.NavigableMap;
 import org.jspecify.annotations.Nullable;
-import org.pcollections.TreePMap;
 
-/** A table on the heap, in persistent collections. */
+/** A table on the heap, in persistent trees. */
 public record HeapTable(
         SortedRows<byte[], StoredRow> rows,
-        List<TreePMap<byte[], StoredRow>> indexes,
+        List<WideTree<byte[], StoredRow>> indexes,
         long byteCount,
         long heapBytes,
         long digest)
@@ -20,8 +18,8 @@ public record HeapTable(
 
     public static HeapTable empty(int indexCount) {
         return new HeapTable(
-                SortedRows.empty(KeyRange.ORDER, StoredRow::key, StoredRow::expiresAt),
-                Collections.nCopies(indexCount, TreePMap.empty(KeyRange.ORDER)),
+                SortedRows.empty(SortOrder.BYTES, StoredRow::key, StoredRow::expiresAt),
+                Collections.nCopies(indexCount, WideTree.empty(SortOrder.BYTES)),
                 0,
                 0,
                 0);
@@ -29,13 +27,30 @@ public record HeapTable(
 
     @Override
     public @Nullable StoredRow get(byte[] key) {
-        return rows.get(key);
+        return rows.byKey().get(key);
+    }
+
+    @Override
+    public Slot find(byte[] key) {
+        return new TreeSlot(this, rows.byKey().find(key));
+    }
+
+    private record TreeSlot(HeapTable table, WideTree.Slot<byte[], StoredRow> slot) implements Slot {
+        @Override
+        public @Nullable StoredRow row() {
+            return slot.value();
+        }
+
+        @Override
+        public TableData replace(@Nullable StoredRow next) {
+            return table.replaceAt(slot, next);
+        }
     }
 
     @Override
     public Collection<StoredRow> select(int index, KeyRange range, boolean isDescending) {
-        NavigableMap<byte[], StoredRow> part = range.of(index == BY_KEY ? rows.byKey() : indexes.get(index));
-        return (isDescending ? part.descendingMap() : part).values();
+        WideTree<byte[], StoredRow> tree = index == BY_KEY ? rows.byKey() : indexes.get(index);
+        return tree.values(range.from(), range.before().orElse(null), isDescending);
     }
 
     @Override
@@ -65,19 +80,25 @@ public record HeapTable(
 
     @Override
     public HeapTable replace(@Nullable StoredRow old, @Nullable StoredRow next) {
-        List<TreePMap<byte[], StoredRow>> changed = indexes.isEmpty() ? indexes : new ArrayList<>(indexes);
+        StoredRow any = next == null ? old : next;
+        return any == null ? this : replaceAt(rows.byKey().find(any.key()), next);
+    }
+
+    private HeapTable replaceAt(WideTree.Slot<byte[], StoredRow> slot, @Nullable StoredRow next) {
+        StoredRow old = slot.value();
+        List<WideTree<byte[], StoredRow>> changed = indexes.isEmpty() ? indexes : new ArrayList<>(indexes);
         for (int i = 0; i < changed.size(); i++) {
-            TreePMap<byte[], StoredRow> index = changed.get(i);
+            WideTree<byte[], StoredRow> index = changed.get(i);
             if (old != null && (next == null || !Arrays.equals(old.indexKeys()[i], next.indexKeys()[i]))) {
-                index = index.minus(old.indexKeys()[i]);
+                index = index.without(old.indexKeys()[i]);
             }
             if (next != null && next.indexKeys()[i].length > 0) {
-                index = index.plus(next.indexKeys()[i], next);
+                index = index.with(next.indexKeys()[i], next);
             }
             changed.set(i, index);
         }
         return new HeapTable(
-                rows.replace(old, next),
+                rows.replace(slot, next),
                 changed,
                 byteCount - (old == null ? 0 : old.byteCount()) + (next == null ? 0 : next.byteCount()),
                 heapBytes - (old == null ? 0 : old.heapBytes()) + (next == null ? 0 : next.heapBytes()),

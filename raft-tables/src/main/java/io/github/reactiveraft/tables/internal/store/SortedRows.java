@@ -1,13 +1,9 @@
 package io.github.reactiveraft.tables.internal.store;
 
-import java.util.Comparator;
-import java.util.NavigableMap;
-import java.util.NavigableSet;
+import java.util.Collection;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
-import org.pcollections.TreePMap;
-import org.pcollections.TreePSet;
 
 /**
  * The rows of one table, sorted by key and by expiry. It is immutable: a change takes logarithmic time and returns a
@@ -21,61 +17,71 @@ public final class SortedRows<K, R> {
     /** The expiry of a row that stays. */
     public static final long NEVER = Long.MAX_VALUE;
 
-    private final Function<R, K> keyOf;
-    private final ToLongFunction<R> expiryOf;
-    private final TreePMap<K, R> byKey;
-    private final TreePSet<R> byExpiry;
+    private final ExpiryOrder<K, R> order;
+    private final WideTree<K, R> byKey;
+    private final WideTree<R, R> byExpiry;
 
-    private SortedRows(Function<R, K> keyOf, ToLongFunction<R> expiryOf, TreePMap<K, R> byKey, TreePSet<R> byExpiry) {
-        this.keyOf = keyOf;
-        this.expiryOf = expiryOf;
+    private record ExpiryOrder<K, R>(SortOrder<K> ofKeys, Function<R, K> keyOf, ToLongFunction<R> expiryOf)
+            implements SortOrder<R> {
+
+        @Override
+        public int compare(R one, R other) {
+            int sign = Long.compare(expiryOf.applyAsLong(one), expiryOf.applyAsLong(other));
+            return sign != 0 ? sign : ofKeys.compare(keyOf.apply(one), keyOf.apply(other));
+        }
+
+        @Override
+        public long head(R row, int prefixLength) {
+            return expiryOf.applyAsLong(row);
+        }
+    }
+
+    private SortedRows(ExpiryOrder<K, R> order, WideTree<K, R> byKey, WideTree<R, R> byExpiry) {
+        this.order = order;
         this.byKey = byKey;
         this.byExpiry = byExpiry;
     }
 
     /** A table without rows. The expiry of a row is in milliseconds of log time, or {@link #NEVER}. */
-    public static <K, R> SortedRows<K, R> empty(Comparator<K> order, Function<R, K> keyOf, ToLongFunction<R> expiryOf) {
-        Comparator<R> byExpiry = Comparator.comparingLong(expiryOf).thenComparing(keyOf, order);
-        return new SortedRows<>(keyOf, expiryOf, TreePMap.empty(order), TreePSet.empty(byExpiry));
+    public static <K, R> SortedRows<K, R> empty(SortOrder<K> order, Function<R, K> keyOf, ToLongFunction<R> expiryOf) {
+        ExpiryOrder<K, R> byExpiry = new ExpiryOrder<>(order, keyOf, expiryOf);
+        return new SortedRows<>(byExpiry, WideTree.empty(order), WideTree.empty(byExpiry));
     }
 
-    public @Nullable R get(K key) {
-        return byKey.get(key);
+    public WideTree<K, R> byKey() {
+        return byKey;
     }
 
     /**
      * Adds, replaces or removes the row of one key.
      *
-     * @param old what {@link #get} returns for that key
+     * @param slot what {@link #byKey} has found for that key
      * @param next null to remove the row
      */
-    public SortedRows<K, R> replace(@Nullable R old, @Nullable R next) {
-        TreePMap<K, R> rows = byKey;
-        TreePSet<R> expiring = old == null || expiryOf.applyAsLong(old) == NEVER ? byExpiry : byExpiry.minus(old);
-        if (next != null) {
-            rows = rows.plus(keyOf.apply(next), next);
-            expiring = expiryOf.applyAsLong(next) == NEVER ? expiring : expiring.plus(next);
-        } else if (old != null) {
-            rows = rows.minus(keyOf.apply(old));
+    public SortedRows<K, R> replace(WideTree.Slot<K, R> slot, @Nullable R next) {
+        R old = slot.value();
+        WideTree<R, R> expiring = old == null || expiryOf(old) == NEVER ? byExpiry : byExpiry.without(old);
+        if (next == null) {
+            return new SortedRows<>(order, byKey.withoutKeyAt(slot), expiring);
         }
-        return new SortedRows<>(keyOf, expiryOf, rows, expiring);
+        return new SortedRows<>(
+                order,
+                byKey.with(slot, order.keyOf().apply(next), next),
+                expiryOf(next) == NEVER ? expiring : expiring.with(next, next));
     }
 
-    /**
-     * All rows, as an unmodifiable map. Its sub-maps and their sizes take logarithmic time. Unlike in a TreeMap,
-     * {@code firstEntry} and {@code lastEntry} throw if it is empty.
-     */
-    public NavigableMap<K, R> byKey() {
-        return byKey;
-    }
-
-    /** The rows that expire, the earliest first, as an unmodifiable set. */
-    public NavigableSet<R> byExpiry() {
-        return byExpiry;
+    /** The rows that expire: the earliest first, and among equals by key. */
+    public Collection<R> byExpiry() {
+        return byExpiry.values();
     }
 
     /** The earliest expiry of any row, or {@link #NEVER}. */
     public long nextExpiry() {
-        return byExpiry.isEmpty() ? NEVER : expiryOf.applyAsLong(byExpiry.first());
+        R first = byExpiry.firstKey();
+        return first == null ? NEVER : expiryOf(first);
+    }
+
+    private long expiryOf(R row) {
+        return order.expiryOf().applyAsLong(row);
     }
 }

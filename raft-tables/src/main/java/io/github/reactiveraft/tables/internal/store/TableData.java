@@ -12,8 +12,22 @@ public sealed interface TableData permits HeapTable, DiskTable {
     /** In place of the position of an index: the order of the keys. */
     int BY_KEY = -1;
 
+    /** The place of one key in one version of a table. */
+    interface Slot {
+
+        /** Null if the key has no row. */
+        @Nullable
+        StoredRow row();
+
+        /** The table with another row of this key, or for null without one. */
+        TableData replace(@Nullable StoredRow next);
+    }
+
     @Nullable
     StoredRow get(byte[] key);
+
+    /** Looks a key up once, for reading its row and then changing it. */
+    Slot find(byte[] key);
 
     /** The rows whose keys in an index are within a range. They are read only as they are needed. */
     Collection<StoredRow> select(int index, KeyRange range, boolean isDescending);
@@ -37,11 +51,16 @@ public sealed interface TableData permits HeapTable, DiskTable {
 
     long digest();
 
-    /** See {@link SortedRows#replace}. */
+    /**
+     * Adds, replaces or removes the row of one key.
+     *
+     * @param old what {@link #get} returns for that key
+     * @param next null to remove the row
+     */
     TableData replace(@Nullable StoredRow old, @Nullable StoredRow next);
 
     default TableData with(StoredRow row) {
-        return replace(get(row.key()), row);
+        return find(row.key()).replace(row);
     }
 
     /**
