@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.reactiveraft.api.ApplyContext;
 import io.github.reactiveraft.api.BlockingStateMachine;
+import io.github.reactiveraft.api.Members;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.SnapshotPolicy;
 import io.github.reactiveraft.api.StateMachine;
@@ -14,15 +15,18 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import reactor.core.publisher.Mono;
 
 /** An operator deploys a stricter release, goes back, and does what the message of a stopped member says. */
 @ExtendWith(Quiet.class)
@@ -185,6 +189,56 @@ class ReplayAdviceTest {
     }
 
     @Test
+    void snapshotAndAnotherKillDoNotHideAnUncheckedReplay() {
+        var cluster = started(3);
+        cluster.advance(SILENCE);
+        submit(cluster, 0, 50);
+        List.of(1, 2).forEach(cluster::kill);
+        close(cluster, 0);
+        List.of(1, 2).forEach(node -> start(cluster, node, Strict::new));
+        cluster.advance(SOON);
+        for (int node : List.of(1, 2)) {
+            await(cluster, cluster.node(node).orElseThrow().admin().takeSnapshot());
+        }
+        List.of(1, 2).forEach(node -> start(cluster, node, Strict::new));
+        cluster.advance(SOON);
+
+        deploy(cluster, 0, Strict::new);
+
+        takeMessage(cluster, 0);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void firstNewMemberOfADeployByReplacementStops(boolean isStricter) {
+        var cluster = started(3, 1);
+        submit(cluster, 0, 50);
+        cluster.advance(SILENCE);
+        start(cluster, 3, isStricter ? Strict::new : Sum::new);
+
+        changeMembers(cluster, Members.of("n1", "n2", "n4"));
+
+        assertThat(stopped.keySet()).isEqualTo(isStricter ? Set.of(cluster.id(3)) : Set.of());
+        assertThat(stopped.values()).allMatch(cause -> cause.toString().contains("is not that of the majority"));
+    }
+
+    @Test
+    void memberThatWasEmptiedForADeployStops() {
+        var cluster = started(3);
+        submit(cluster, 0, 50);
+        cluster.crash(2);
+        cluster.advance(SILENCE);
+        changeMembers(cluster, Members.of("n1", "n2"));
+        cluster.renew(2, false);
+        start(cluster, 2, Strict::new);
+
+        changeMembers(cluster, Members.of("n1", "n2", "n3"));
+
+        assertThat(stopped).containsOnlyKeys(cluster.id(2));
+        assertThat(stopped.values()).singleElement().asString().contains("is not that of the majority");
+    }
+
+    @Test
     void killedMemberConfirmsAgainWhenAllHaveAgreed() {
         var cluster = started(3);
         cluster.kill(1);
@@ -241,19 +295,37 @@ class ReplayAdviceTest {
     }
 
     private SimCluster<Long, String, Long> started(int size) {
+        return started(size, 0);
+    }
+
+    private SimCluster<Long, String, Long> started(int size, int newcomerCount) {
         SimCluster<Long, String, Long> cluster = SimCluster.of(
                 Sum::new,
                 spec -> spec.nodes(size)
+                        .newcomers(newcomerCount)
                         .seed(1)
                         .replicasMayDiffer()
                         .snapshots(SnapshotPolicy.never())
                         .disks(StorageSettings.defaults().withSegmentBytes(4096))
                         .settings(settings -> settings.digests(10_000)));
         cluster.onNodeFailure((node, isStart, cause) -> stopped.put(node, cause));
-        cluster.startAll();
+        IntStream.range(0, size).forEach(node -> start(cluster, node, Sum::new));
         cluster.advance(SOON);
         submit(cluster, 0, 5);
         return cluster;
+    }
+
+    private static void changeMembers(SimCluster<Long, String, Long> cluster, Members wanted) {
+        await(
+                cluster,
+                cluster.node(0).orElseThrow().admin().changeMembers(wanted).then());
+        cluster.advance(Duration.ofSeconds(1));
+    }
+
+    private static void await(SimCluster<Long, String, Long> cluster, Mono<?> call) {
+        var result = call.toFuture();
+        cluster.runUntil(result::isDone, SILENCE);
+        assertThat(result).isCompleted();
     }
 
     private String takeMessage(SimCluster<Long, String, Long> cluster, int node) {

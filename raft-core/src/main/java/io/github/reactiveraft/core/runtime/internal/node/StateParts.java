@@ -154,7 +154,7 @@ final class StateParts<C, Q, R> {
         loop.follow(erasures.run(), erased -> {});
         loop.follow(applier.applied(), slice -> appliedUnlessDisputed(slice, afterApply));
         loop.follow(applier.silences(), never -> {});
-        loop.follow(taker.taken(), loop::emit);
+        loop.follow(taker.taken().delayUntil(taken -> recorder.storeMark()), loop::emit);
         loop.follow(snapshots.verifier().sound(), sound -> {});
         loop.follow(snapshots.voiding().retries(), never -> {});
         loop.follow(group.files().damage().publishOn(group.loop()).flux(), never -> {});

@@ -70,6 +70,12 @@ public final class DigestRecorder {
         return Mono.defer(() -> update(this::wanted)).onErrorComplete(StorageException.class);
     }
 
+    /** Before a snapshot is adopted, because the next start cannot see that the commands in it were not checked. */
+    public Mono<Void> storeMark() {
+        boolean isUnchecked = wanted().filter(StoredDigest::isUnchecked).isPresent();
+        return isUnchecked && isOutdated() ? store().publishOn(group.loop()) : Mono.empty();
+    }
+
     /** Brings the file up to date when the node applies no more entries, and its log ends here; on any thread. */
     public Mono<Void> storeLast(long lastIndex) {
         Optional<StoredDigest> last = areReplicasDifferent ? Optional.empty() : check.last(lastIndex);

@@ -94,12 +94,16 @@ public final class DivergenceDetector {
                 .last();
     }
 
-    /** Asks a heartbeat later, when followers know what is committed, and then again until an answer counts. */
+    /**
+     * Asks a heartbeat later, when followers know what is committed, and then again until an answer counts or the peer
+     * is removed.
+     */
     private Mono<PeerReply> ask(PeerClient peer, long index) {
         RaftTiming timing = group.timing();
         return Flux.interval(timing.heartbeat(), timing.electionTimeoutMax(), group.loop())
                 .onBackpressureDrop()
                 .take(ROUNDS)
+                .takeWhile(round -> view.get().membership().hasMember(peer.id()))
                 .concatMap(round -> peer.ask(new GetDigest(index), timing.electionTimeoutMax()), 1)
                 .filter(reply -> counts(reply, index))
                 .next();

@@ -6,6 +6,8 @@ import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.EntryBatch;
 import io.github.reactiveraft.api.model.EntryId;
+import io.github.reactiveraft.api.model.EntryType;
+import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.api.model.RaftRequest.GetDigest;
 import io.github.reactiveraft.api.model.RaftResponse.Digest;
 import io.github.reactiveraft.core.internal.files.StoredDigest;
@@ -26,9 +28,9 @@ import reactor.core.publisher.Sinks;
 
 /**
  * Takes digests of this node's state at the entries where its peers do, and keeps the newest ones for those that ask. A
- * digest is due every so many entries, at the first entry of each {@link #PERIOD} of the log's time, and at an entry
- * that no other has followed for so long. No digest depends on an earlier one, so a replica whose state came from a
- * snapshot has the same digests as the others from the next one on.
+ * digest is due every so many entries, at the first entry of each {@link #PERIOD} of the log's time, at an entry that
+ * no other has followed for so long, and at the end of a change of the members. No digest depends on an earlier one, so
+ * a replica whose state came from a snapshot has the same digests as the others from the next one on.
  */
 public final class StateDigests<R> {
 
@@ -106,7 +108,17 @@ public final class StateDigests<R> {
         }
         // A node that catches up crosses many periods in a moment, and its peers have forgotten those digests.
         return index % every == 0
+                || endsChangeOfMembers(entries, index)
                 || (period != former && former != UNKNOWN && group.time().nanos() - takenAt >= PERIOD.toNanos() / 2);
+    }
+
+    /** A new member has replayed the log with no digest of its own to check, and the next one may follow at once. */
+    private static boolean endsChangeOfMembers(EntryBatch entries, long index) {
+        if (entries.type(index) != EntryType.MEMBERSHIP) {
+            return false;
+        }
+        Membership members = entries.membership(index);
+        return members.target() == null && !members.isJoint();
     }
 
     /** A snapshot up to this index is about to replace the state. */
