@@ -222,6 +222,24 @@ class ReplayAdviceTest {
         assertThat(stopped.values()).allMatch(cause -> cause.toString().contains("is not that of the majority"));
     }
 
+    /** A member of release 0.6 is as late, because it has no digest of that entry before the silence. */
+    @Test
+    void newMemberStopsAlthoughAnotherAnswersLate() {
+        var cluster = started(3, 1);
+        submit(cluster, 0, 50);
+        cluster.advance(SILENCE);
+        int late = cluster.isLeader(1) ? 2 : 1;
+        start(cluster, 3, Strict::new);
+        cluster.pause(late);
+
+        changeMembers(cluster, Members.of("n1", "n2", "n3", "n4"));
+        cluster.advance(SILENCE);
+        cluster.resume(late);
+        cluster.advance(SILENCE);
+
+        assertThat(stopped).containsOnlyKeys(cluster.id(3));
+    }
+
     @Test
     void memberThatWasEmptiedForADeployStops() {
         var cluster = started(3);

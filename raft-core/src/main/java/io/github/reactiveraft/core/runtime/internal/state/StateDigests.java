@@ -64,6 +64,9 @@ public final class StateDigests<R> {
     private long period = UNKNOWN;
     private long takenAt;
 
+    /** The digest that is due replaces no later one, because a peer may be away, or have none for this entry yet. */
+    private boolean isExtra;
+
     /** Before the first command, nothing can differ, so a group that is never used sends nothing. */
     private boolean hasState;
 
@@ -106,9 +109,10 @@ public final class StateDigests<R> {
         if (check.isPending()) {
             return check.isDue();
         }
+        isExtra = endsChangeOfMembers(entries, index);
         // A node that catches up crosses many periods in a moment, and its peers have forgotten those digests.
         return index % every == 0
-                || endsChangeOfMembers(entries, index)
+                || isExtra
                 || (period != former && former != UNKNOWN && group.time().nanos() - takenAt >= PERIOD.toNanos() / 2);
     }
 
@@ -173,8 +177,11 @@ public final class StateDigests<R> {
         if (applied == null || check.isPending()) {
             return null;
         }
-        last = null;
-        takenAt = group.time().nanos();
+        if (!isExtra) {
+            last = null;
+            takenAt = group.time().nanos();
+        }
+        isExtra = false;
         EntryId entry = new EntryId(lastTerm, lastIndex);
         String culprit = "digest()";
         try {
