@@ -172,7 +172,10 @@ public final class RSocketRaftTransport implements HostTransport {
         return new RSocketRaftTransport(settings.withWorkerCount(count));
     }
 
-    /** The timeout for opening a connection, including name lookup and TLS: 10 ms to 60 s, default 1 s. */
+    /**
+     * The timeout for opening a connection, including the name lookup: 10 ms to 60 s, default 1 s. With {@link #tls},
+     * the handshakes get 5 s more.
+     */
     public RSocketRaftTransport connectTimeout(Duration timeout) {
         return new RSocketRaftTransport(settings.withConnectTimeout(timeout));
     }

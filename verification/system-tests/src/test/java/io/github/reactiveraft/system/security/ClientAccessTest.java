@@ -11,8 +11,6 @@ import io.github.reactiveraft.transport.rsocket.Authorizer.Access;
 import io.github.reactiveraft.transport.rsocket.RSocketRaftClient;
 import io.github.reactiveraft.transport.rsocket.RSocketRaftTransport;
 import io.github.reactiveraft.transport.rsocket.Tls;
-import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInboundHandlerAdapter;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
@@ -21,7 +19,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLSocket;
@@ -67,19 +64,9 @@ class ClientAccessTest extends SecuredFixture {
     @Test
     void aHandshakeMayTakeLongerThanTheConnectTimeout() throws IOException {
         RSocketRaftTransport member = alone(secured());
-        var slow = clientOf(member)
-                .tls(guide.tls("admin"))
-                .client(tcp -> tcp.doOnChannelInit(
-                        (observer, channel, remote) -> channel.pipeline().addFirst(new LateStart())));
+        var slow = clientOf(member).tls(guide.tls("admin")).client(LateStart::addTo);
 
         assertThat(connect(slow).submit(5L).block(LIMIT)).isEqualTo(5);
-    }
-
-    private static final class LateStart extends ChannelInboundHandlerAdapter {
-        @Override
-        public void channelActive(ChannelHandlerContext context) {
-            var unused = context.executor().schedule(context::fireChannelActive, 1_100, TimeUnit.MILLISECONDS);
-        }
     }
 
     @Test

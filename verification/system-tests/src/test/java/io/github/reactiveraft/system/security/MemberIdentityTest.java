@@ -21,12 +21,14 @@ import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import java.io.File;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import javax.net.ssl.SSLException;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import reactor.core.publisher.Flux;
@@ -117,6 +119,34 @@ class MemberIdentityTest extends SecuredFixture {
 
         await(() -> node.diagnosis().cause() == Diagnosis.Cause.TLS);
         assertThat(node.diagnosis().toString()).contains("urn:raft:tally:n3");
+    }
+
+    @Test
+    void memberWithTheRightCertificateIsAccepted(@TempDir Path elsewhere) throws IOException {
+        Guide foreign = Guide.in(elsewhere);
+        RSocketRaftTransport n2 = listening().tls(guide.tls("n2"));
+        start("n2", n2);
+        var refused = start("n1", listening().tls(foreign.tls("n1")).peer("n2", n2.address()), "n1", "n2");
+        await(() -> refused.diagnosis().cause() == Diagnosis.Cause.TLS);
+        assertThat(refused.diagnosis().sentence()).contains("check the certificates");
+
+        refused.close().block(LIMIT);
+        var accepted = start("n1", listening().tls(guide.tls("n1")).peer("n2", n2.address()), "n1", "n2");
+
+        await(() -> accepted.diagnosis().isHealthy());
+    }
+
+    @Test
+    void handshakeMayTakeLongerThanTheConnectTimeout() {
+        RSocketRaftTransport n1 = open("n1", listening().tls(guide.tls("n1")));
+        RSocketRaftTransport slow = open(
+                "n2",
+                listening()
+                        .connectTimeout(Duration.ofSeconds(1))
+                        .tls(guide.tls("n2"))
+                        .client(LateStart::addTo));
+
+        assertThat(call(slow, "n1", n1).block(LIMIT)).isNotNull();
     }
 
     @Test

@@ -13,7 +13,6 @@ import io.github.reactiveraft.transport.rsocket.internal.connection.PeerLink;
 import io.github.reactiveraft.transport.rsocket.internal.tls.TlsDialer;
 import io.github.reactiveraft.transport.rsocket.internal.wire.ClientRequest;
 import io.github.reactiveraft.transport.rsocket.internal.wire.WireFormat;
-import io.netty.channel.ChannelOption;
 import io.rsocket.Payload;
 import io.rsocket.RSocket;
 import io.rsocket.RSocketErrorException;
@@ -42,9 +41,6 @@ public final class ClientConnections {
 
     /** For opening a connection, with the wait in the {@link StartQueue}. */
     private static final Duration LONGEST_CONNECT = Duration.ofMinutes(10);
-
-    /** The first TLS handshake of a JVM takes seconds on a busy machine. */
-    private static final Duration HANDSHAKE_TIMEOUT = Duration.ofSeconds(5);
 
     /** A node keeps a connection waiting for 20 s at most. A plain one that stays silent lasts this long too. */
     private static final Duration HANDSHAKE_TIMEOUT_WITH_WAIT = Duration.ofSeconds(30);
@@ -93,7 +89,8 @@ public final class ClientConnections {
         this.warmUp = new PeakWarmUp(loops.scheduler(), true);
         this.dialer = dialer;
         this.hostCheck = hostCheck;
-        UnaryOperator<TcpClient> tcp = dialer == null ? settings.tcp() : this::withTcpTimeout;
+        UnaryOperator<TcpClient> tcp =
+                dialer == null ? settings.tcp() : Connector.withTcpTimeout(settings.connectTimeout(), settings.tcp());
         this.connector = new Connector(loops, channels, tcp, PAYLOAD_BYTES, FRAGMENT_BYTES);
         this.admission = environment.starts().admission(settings.seeds(), started.asMono(), earlyEnds(), timers());
         this.subscription = leaveWaitingRooms().subscribe();
@@ -161,12 +158,6 @@ public final class ClientConnections {
         return links.keySet().stream().filter(this::isWorking).toList();
     }
 
-    /** A host that is down is noticed as soon as without TLS. */
-    private TcpClient withTcpTimeout(TcpClient tcp) {
-        int millis = Math.toIntExact(settings.connectTimeout().toMillis());
-        return settings.tcp().apply(tcp.option(ChannelOption.CONNECT_TIMEOUT_MILLIS, millis));
-    }
-
     /** A client that may hold locks must not be waiting at the leader, nor at the next one. */
     private Mono<Void> leaveWaitingRooms() {
         return served.asMono()
@@ -223,7 +214,7 @@ public final class ClientConnections {
     private Mono<RSocket> attempt(Endpoint node) {
         PeerLink link = links.get(node);
         boolean canWait = !isServed && (link == null || !link.hasWorked());
-        Duration handshake = canWait ? HANDSHAKE_TIMEOUT_WITH_WAIT : HANDSHAKE_TIMEOUT;
+        Duration handshake = canWait ? HANDSHAKE_TIMEOUT_WITH_WAIT : Connector.HANDSHAKE_TIMEOUT;
         Duration timeout = settings.connectTimeout().plus(dialer == null ? Duration.ZERO : handshake);
         String setupMime = hostCheck == null ? ClientRequest.SETUP_MIME : ClientRequest.HOST_SETUP_MIME;
         return connector

@@ -29,6 +29,9 @@ public record Connector(
         int payloadBytes,
         int fragmentBytes) {
 
+    /** Added to the connect timeout, because the first TLS handshake of a JVM takes seconds on a busy machine. */
+    public static final Duration HANDSHAKE_TIMEOUT = Duration.ofSeconds(5);
+
     /** RSocket refuses 0, but rounds this down to it, and then leaves the keep-alives to {@link KeepAlives}. */
     private static final Duration OFF = Duration.ofNanos(1);
     /** RSocket would use the wall clock, and count keep-alives only: {@link DeadConnectionHandler} decides. */
@@ -40,6 +43,12 @@ public record Connector(
         /** Opens one connection. */
         Mono<RSocket> connect(
                 Endpoint endpoint, RSocketConnector connector, FrameClientTransport plain, boolean canWait);
+    }
+
+    /** Limits the time for the TCP connection alone, unless the user's customizer sets another limit. */
+    public static UnaryOperator<TcpClient> withTcpTimeout(Duration timeout, UnaryOperator<TcpClient> customizer) {
+        int millis = Math.toIntExact(timeout.toMillis());
+        return tcp -> customizer.apply(tcp.option(ChannelOption.CONNECT_TIMEOUT_MILLIS, millis));
     }
 
     /**

@@ -19,15 +19,18 @@ import io.github.reactiveraft.transport.rsocket.internal.tls.KeySource;
 import io.github.reactiveraft.transport.rsocket.internal.tls.TlsDialer;
 import io.github.reactiveraft.transport.rsocket.internal.wire.WireFormat;
 import io.netty.channel.ChannelOption;
+import java.time.Duration;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 import reactor.netty.DisposableServer;
+import reactor.netty.tcp.TcpClient;
 import reactor.netty.tcp.TcpServer;
 
 /** The open resources of a started transport: event loops, listener and connections. */
@@ -67,8 +70,11 @@ public final class RunningTransport {
                 new AcceptedConnections(settings.serverLimits().connections());
         this.acceptor = new ConnectionAcceptor(
                 local, handler, this::addressOf, settings.serverLimits().budget(), MonotonicClock::nanos);
-        this.connector = new Connector(
-                loops, channels, settings.client(), WireFormat.PAYLOAD_BYTES, WireFormat.fragmentBytes(local));
+        // A machine that is down is noticed as soon with TLS as without it.
+        UnaryOperator<TcpClient> tcp = connectionAuthorizer == null
+                ? settings.client()
+                : Connector.withTcpTimeout(settings.connectTimeout(), settings.client());
+        this.connector = new Connector(loops, channels, tcp, WireFormat.PAYLOAD_BYTES, WireFormat.fragmentBytes(local));
     }
 
     /** Starts to listen; if that fails, closes everything and says why. */
@@ -196,7 +202,8 @@ public final class RunningTransport {
                                 id + " at " + endpoint,
                                 connector.connect(endpoint, MEMBER_MIME, dialer, false),
                                 loops.first(),
-                                settings.connectTimeout(),
+                                settings.connectTimeout()
+                                        .plus(dialer == null ? Duration.ZERO : Connector.HANDSHAKE_TIMEOUT),
                                 settings.backoff(),
                                 seed)),
                 new PeakWarmUp(loops.scheduler(), warmsUp));
