@@ -63,10 +63,13 @@ public record Problem(
      * The parts of a sentence, which a diagnosis joins with those of other members.
      *
      * @param who null for the reporter itself; empty if the predicate is the whole sentence
-     * @param predicate begins with a verb in the singular
+     * @param predicate begins with a verb in the singular, or with {@link #HAS}
      * @param remedy may be empty; {@code %s} stands for the names of the members
      */
     public record Wording(@Nullable String who, String predicate, String remedy) {
+
+        /** Stands for "has" or "have" at the start of a predicate that several members can share in one clause. */
+        public static final String HAS = "%has";
 
         public static Wording whole(String sentence) {
             return new Wording("", sentence, "");
@@ -74,6 +77,15 @@ public record Problem(
 
         public boolean isWhole() {
             return "".equals(who);
+        }
+
+        /** Whether the predicate can also be said of several members. */
+        public boolean hasPlural() {
+            return predicate.startsWith(HAS);
+        }
+
+        public String predicateFor(int memberCount) {
+            return hasPlural() ? (memberCount == 1 ? "has" : "have") + predicate.substring(HAS.length()) : predicate;
         }
 
         /** The end of the sentence. */
@@ -144,7 +156,7 @@ public record Problem(
             return wording.predicate();
         }
         return subject.reporter() + (wording.who() == null ? "" : " reports that " + wording.who()) + " "
-                + wording.predicate() + wording.remedyFor(String.valueOf(member()));
+                + wording.predicateFor(1) + wording.remedyFor(String.valueOf(member()));
     }
 
     /** The sentence for somebody who looks at many groups. */

@@ -8,9 +8,11 @@ import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.api.RaftSettings;
 import io.github.reactiveraft.api.Role;
+import io.github.reactiveraft.api.session.Problem;
 import io.github.reactiveraft.api.spi.NodeTime;
 import io.github.reactiveraft.api.spi.RaftTransport;
 import io.github.reactiveraft.core.RaftServer;
+import io.github.reactiveraft.core.runtime.RunningNode;
 import io.github.reactiveraft.core.storage.RaftStorage;
 import io.github.reactiveraft.core.storage.StorageSettings;
 import io.github.reactiveraft.test.Sum;
@@ -28,6 +30,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.assertj.core.api.AbstractStringAssert;
 
@@ -48,6 +51,9 @@ final class DiagnosedCluster {
 
     /** Likewise; with 0, they give their cluster no id. */
     int maxFeatureLevel = Integer.MAX_VALUE;
+
+    /** Likewise. */
+    Supplier<Sum> machines = Sum::new;
 
     private final Map<String, SimProcess> processes = new TreeMap<>();
     private final Map<String, RaftNode<Long, String, Long>> nodes = new TreeMap<>();
@@ -89,7 +95,7 @@ final class DiagnosedCluster {
         CrashDisk disk = disks.computeIfAbsent(name, created -> new CrashDisk());
         List<Throwable> failures = new ArrayList<>();
         RaftServer.of(
-                        new Sum(),
+                        machines.get(),
                         RaftSettings.of(spec -> settings.accept(
                                 spec.cluster("diagnosed").node(name).members(members))))
                 .transport(transport.apply(network.transport(process, NodeId.of(name))))
@@ -97,7 +103,7 @@ final class DiagnosedCluster {
                         .with(StorageSettings.defaults().withSegmentBytes(4096))
                         .log())
                 .schedulers(process.loop(), process.io())
-                .time(clock(process.time(), clockErrors.getOrDefault(name, Duration.ZERO)))
+                .time(clock(process.time(), name))
                 .random(process.random("node"))
                 .maxFeatureLevel(maxFeatureLevel)
                 .start()
@@ -106,7 +112,7 @@ final class DiagnosedCluster {
         assertThat(failures).isEmpty();
     }
 
-    private NodeTime clock(NodeTime process, Duration error) {
+    private NodeTime clock(NodeTime process, String name) {
         return new NodeTime() {
             @Override
             public long nanos() {
@@ -115,6 +121,7 @@ final class DiagnosedCluster {
 
             @Override
             public long wallMillis() {
+                Duration error = clockErrors.getOrDefault(name, Duration.ZERO);
                 return START + simulation.elapsed().plus(error).toMillis();
             }
         };
@@ -175,6 +182,14 @@ final class DiagnosedCluster {
 
     Diagnosis diagnosis(String name) {
         return node(name).diagnosis();
+    }
+
+    List<Problem> problems(String name) {
+        return ((RunningNode<?, ?, ?>) node(name))
+                .control()
+                .diagnosis()
+                .problems()
+                .all();
     }
 
     /** Waits at most a second for the cause, and requires it to stay. */

@@ -42,9 +42,9 @@ class RealAddressesTest {
     }
 
     private void start(String name, RSocketRaftTransport transport, String... members) {
-        RaftSettings settings = RaftSettings.of(spec -> spec.cluster("addresses")
+        RaftSettings settings = RaftSettings.of(spec -> (members.length == 0 ? spec.joining() : spec.members(members))
+                .cluster("addresses")
                 .node(name)
-                .members(members)
                 .timing(Duration.ofMillis(50), Duration.ofMillis(250), Duration.ofMillis(500)));
         nodes.add(Objects.requireNonNull(RaftServer.of(new Sum(), settings)
                 .transport(transport)
@@ -65,6 +65,21 @@ class RealAddressesTest {
         assertThat(named).isNotNull();
         assertThat(named.members()).containsExactly(NodeId.of("n2"));
         assertThat(named.sentence()).startsWith("n1 has no leader, because n2 at " + addressOfN2);
+        assertHealthyWithTheRightAddress(node);
+    }
+
+    /** Follows the advice: n1 is started again with the address at which n2 runs. */
+    private void assertHealthyWithTheRightAddress(RaftNode<Long, String, Long> mistaken) {
+        mistaken.close().block(TIMEOUT);
+        RSocketRaftTransport right = RSocketRaftTransport.listening("127.0.0.1:0");
+        start("n2", right);
+        start("n1", RSocketRaftTransport.listening("127.0.0.1:0").peer("n2", right.address()), "n1", "n2");
+        RaftNode<Long, String, Long> node = nodes.get(nodes.size() - 1);
+        assertThat(Flux.interval(Duration.ofMillis(50), Schedulers.parallel())
+                        .map(tick -> node.diagnosis())
+                        .filter(Diagnosis::isHealthy)
+                        .blockFirst(TIMEOUT))
+                .isNotNull();
     }
 
     /** No name server is asked for a name with so long a part. */

@@ -2,8 +2,6 @@ package io.github.reactiveraft.core.runtime.internal.compat;
 
 import static reactor.core.publisher.Sinks.EmitFailureHandler.FAIL_FAST;
 
-import io.github.reactiveraft.api.Diagnosis;
-import io.github.reactiveraft.api.Diagnosis.Cause;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.model.Membership;
@@ -14,6 +12,8 @@ import io.github.reactiveraft.api.model.RaftResponse;
 import io.github.reactiveraft.api.model.RaftResponse.Refused;
 import io.github.reactiveraft.api.model.Recovered;
 import io.github.reactiveraft.api.model.Sender;
+import io.github.reactiveraft.api.session.Problem;
+import io.github.reactiveraft.api.session.ProblemCode;
 import io.github.reactiveraft.api.spi.PeerReply;
 import io.github.reactiveraft.api.spi.RaftTransport;
 import io.github.reactiveraft.core.protocol.ClusterBindingState;
@@ -201,19 +201,19 @@ public final class LegacyIdentityChecks {
     }
 
     /** What keeps the node from serving, or the other members from counting it. From any thread. */
-    public List<Diagnosis> diagnoses() {
+    public List<Problem> problems() {
         return isActive
                 ? Stream.of(
-                                diagnosis(Cause.REMOVED, removal.problem()),
-                                diagnosis(Cause.DIFFERENT_MEMBERS, founding.problem()),
-                                diagnosis(Cause.DATA_LOST, lostData.problem()))
+                                problem(ProblemCode.REMOVED, removal.problem()),
+                                problem(ProblemCode.DIFFERENT_MEMBERS, founding.problem()),
+                                problem(ProblemCode.DATA_LOST, lostData.problem()))
                         .flatMap(Optional::stream)
                         .toList()
                 : List.of();
     }
 
-    private static Optional<Diagnosis> diagnosis(Cause cause, @Nullable RaftException problem) {
+    private Optional<Problem> problem(ProblemCode code, @Nullable RaftException problem) {
         return Optional.ofNullable(problem)
-                .map(found -> new Diagnosis(cause, List.of(), String.valueOf(found.getMessage())));
+                .map(found -> group.problem(code, group.self(), String.valueOf(found.getMessage())));
     }
 }

@@ -35,18 +35,6 @@ final class DiagnosisPhrases {
                 : duration.toDays() < 2 ? duration.toHours() + " h" : duration.toDays() + " days";
     }
 
-    /** A predicate that begins with a verb in the singular, for several subjects. */
-    static String plural(String predicate) {
-        String verb = predicate.substring(0, predicate.indexOf(' '));
-        String plural = switch (verb) {
-            case "has" -> "have";
-            case "is" -> "are";
-            case "does" -> "do";
-            default -> verb.endsWith("s") ? verb.substring(0, verb.length() - 1) : verb;
-        };
-        return plural + predicate.substring(verb.length());
-    }
-
     /** As in: n1, n2 and n3. */
     static String list(List<?> words) {
         StringBuilder text = new StringBuilder();

@@ -41,8 +41,7 @@ final class DiagnosisRules {
     static List<Problem> complete(
             NodeFacts facts, List<Problem> known, List<MemberFacts> members, @Nullable Duration lateHeartbeats) {
         DiagnosisRules rules = new DiagnosisRules(facts, members, known);
-        members.forEach(
-                member -> Optional.ofNullable(PeerProblems.of(member, facts)).ifPresent(rules.all::add));
+        rules.all.addAll(PeerProblems.of(members, facts));
         // A leader that gets no answers sends fewer heartbeats, and other timing would not help.
         if (lateHeartbeats != null && !rules.has(ProblemCode.ONE_WAY)) {
             rules.all.add(facts.own(

@@ -3,6 +3,7 @@ package io.github.reactiveraft.core.runtime.internal.diagnosis;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.Role;
 import io.github.reactiveraft.api.model.Sender;
+import io.github.reactiveraft.api.spi.NodeTime;
 import io.github.reactiveraft.core.protocol.Effect;
 import io.github.reactiveraft.core.protocol.Event;
 import io.github.reactiveraft.core.protocol.Event.AppendReceived;
@@ -24,11 +25,17 @@ public final class InboundRequestTracker implements StepObserver {
     /** One late heartbeat can be the network's fault, or this node's. */
     private static final int LATE_COUNT = 2;
 
+    private static final long LATE_NANOS = Duration.ofSeconds(10).toNanos();
+
     private final GroupContext group;
+    /** Unlike the clock of {@link #group}, it runs on while the group is idle. */
+    private final NodeTime realTime;
+
     private final PeerClients peers;
     private final StepObserver next;
     private volatile long leaderHeardAt;
     private volatile @Nullable Duration lateInterval;
+    private volatile long lateUntil;
     private volatile @Nullable NodeId leader;
     private volatile long term;
     private int lateCount;
@@ -36,10 +43,11 @@ public final class InboundRequestTracker implements StepObserver {
 
     /** @param next sees every step, too */
     public InboundRequestTracker(GroupContext group, PeerClients peers, StepObserver next) {
-        this.group = group;
+        this.group = group.withContactClock();
+        this.realTime = group.time();
         this.peers = peers;
         this.next = next;
-        this.leaderHeardAt = group.time().nanos();
+        this.leaderHeardAt = this.group.time().nanos();
     }
 
     @Override
@@ -76,6 +84,9 @@ public final class InboundRequestTracker implements StepObserver {
                 && ofTerm == term
                 && interval.compareTo(group.timing().electionTimeoutMin()) > 0;
         lateCount = isLate ? lateCount + 1 : 0;
+        if (isLate) {
+            lateUntil = realTime.nanos() + Math.min(3 * interval.toNanos(), LATE_NANOS);
+        }
         lateInterval = lateCount >= LATE_COUNT ? interval : null;
         leader = from;
         term = ofTerm;
@@ -129,7 +140,6 @@ public final class InboundRequestTracker implements StepObserver {
     /** How long the leader takes from one heartbeat to the next, if that is always too long; else null. */
     @Nullable
     Duration lateInterval() {
-        Duration interval = lateInterval;
-        return interval != null && leaderSilence().compareTo(interval.multipliedBy(3)) < 0 ? interval : null;
+        return realTime.nanos() - lateUntil < 0 ? lateInterval : null;
     }
 }

@@ -1,6 +1,5 @@
 package io.github.reactiveraft.core.runtime.internal.diagnosis;
 
-import io.github.reactiveraft.api.Diagnosis;
 import io.github.reactiveraft.api.Health.Readiness;
 import io.github.reactiveraft.api.LeaderExecution;
 import io.github.reactiveraft.api.RaftException;
@@ -38,12 +37,12 @@ public final class LocalProblems {
     /**
      * What other parts have found out.
      *
-     * @param identity why the node does not serve as a member; null if nothing is known against it
+     * @param identity why the node does not serve as a member; empty if nothing is known against it
      * @param withoutId the same for a cluster without an id
      */
     public record Sources(
-            Supplier<@Nullable Diagnosis> identity,
-            Supplier<List<Diagnosis>> withoutId,
+            Supplier<List<Problem>> identity,
+            Supplier<List<Problem>> withoutId,
             Supplier<@Nullable String> wrongClock,
             BooleanSupplier isRollingBack,
             Optional<LeaderExecution> execution,
@@ -65,7 +64,7 @@ public final class LocalProblems {
     }
 
     boolean hasIdentityProblem() {
-        return sources.identity().get() != null;
+        return !sources.identity().get().isEmpty();
     }
 
     static Problem ended(NodeFacts facts) {
@@ -89,10 +88,9 @@ public final class LocalProblems {
      * its data still looks at them: if they are just down, nobody may need that data.
      */
     boolean isOutsider(RaftView view) {
-        Diagnosis identity = sources.identity().get();
         return !view.membership().hasMember(group.self())
-                || (identity != null && identity.cause() != Diagnosis.Cause.DATA_LOST)
-                || sources.withoutId().get().stream().anyMatch(found -> found.cause() == Diagnosis.Cause.REMOVED);
+                || sources.identity().get().stream().anyMatch(found -> found.code() != ProblemCode.DATA_LOST)
+                || sources.withoutId().get().stream().anyMatch(found -> found.code() == ProblemCode.REMOVED);
     }
 
     /** All that can make the node unready, except the lack of a leader. Hosts ask for this often. */
@@ -108,26 +106,20 @@ public final class LocalProblems {
     }
 
     private void addIdentity(NodeFacts facts, RaftView view, List<Problem> found) {
-        List<Diagnosis> all = new ArrayList<>(sources.withoutId().get());
-        Optional.ofNullable(sources.identity().get()).ifPresent(identity -> all.add(0, identity));
+        List<Problem> all = new ArrayList<>(sources.identity().get());
+        all.addAll(sources.withoutId().get());
         boolean isMember = view.membership().hasMember(group.self());
         Optional<RaftException> refusal = facts.status().problem();
         if (all.isEmpty() && (!isMember || refusal.isPresent())) {
-            all.add(new Diagnosis(
-                    isMember ? Diagnosis.Cause.UNEXPLAINED : Diagnosis.Cause.NOT_ADDED,
-                    List.of(),
-                    refusal.map(Throwable::getMessage)
-                            .orElse(group.self() + " waits to be added to the cluster: add it with"
-                                    + " 'raft members --add' or changeMembers")));
+            String waiting = " waits to be added to the cluster: add it with 'raft members --add' or changeMembers";
+            all.add(facts.own(
+                    isMember ? ProblemCode.OTHER : ProblemCode.NOT_ADDED,
+                    refusal.map(Throwable::getMessage).orElse(group.self() + waiting)));
         }
-        for (Diagnosis one : all) {
-            boolean isLeftOut = !isMember
-                    && facts.byQuorum() == Readiness.READY
-                    && health.isRecent(view)
-                    && one.cause() != Diagnosis.Cause.CHANGING_MEMBERS;
-            Readiness readiness = refusal.isPresent() || isLeftOut ? Readiness.DEGRADED : facts.byQuorum();
-            Problem.of(one, facts.group(), group.self())
-                    .forEach(problem -> found.add(problem.withProbes(readiness, true)));
+        boolean isLeftOut = !isMember && facts.byQuorum() == Readiness.READY && health.isRecent(view);
+        for (Problem one : all) {
+            boolean isDegraded = refusal.isPresent() || (isLeftOut && one.code() != ProblemCode.CHANGING_MEMBERS);
+            found.add(one.withProbes(isDegraded ? Readiness.DEGRADED : facts.byQuorum(), true));
         }
     }
 
@@ -156,10 +148,7 @@ public final class LocalProblems {
                 facts.own(
                         ProblemCode.DISK_FULL, "has a full disk, or no file descriptors left", "free some space on %s");
             case STALLED ->
-                facts.own(
-                        ProblemCode.DISK_STALLED,
-                        "has a disk that finishes no writes",
-                        "check the device of %s, and what else uses it");
+                facts.own(ProblemCode.DISK_STALLED, "has a disk that finishes no writes", PeerProblems.CHECK_DEVICE);
             case DAMAGED ->
                 facts.own(
                         ProblemCode.LOG_DAMAGED,
@@ -186,7 +175,10 @@ public final class LocalProblems {
         long lag = health.applyLag();
         boolean isAdmitted = health.isAdmitted(view);
         String state = null;
-        if (!isRecent) {
+        if (!isRecent && lag > 0 && health.awaitsState(view)) {
+            // The indexes of a restored cluster begin with a leap, so their difference is no number of entries.
+            state = " is behind, and is still loading the state: wait";
+        } else if (!isRecent) {
             state = lag == 0 ? " waits to learn what is committed" : " is behind, with entries to apply: " + lag;
         } else if (!isAdmitted) {
             state = " has the log, but does not count towards the quorum yet: the members are being changed";

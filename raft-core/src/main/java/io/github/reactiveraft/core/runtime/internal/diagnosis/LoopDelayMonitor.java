@@ -34,7 +34,7 @@ final class LoopDelayMonitor {
                     return Mono.delay(interval, group.loop());
                 })
                 .doOnNext(waited -> {
-                    Duration late = late();
+                    Duration late = blocked();
                     if (late != null) {
                         stall = late;
                         stalledAt = realTime.nanos();
@@ -43,10 +43,11 @@ final class LoopDelayMonitor {
                 .repeat();
     }
 
-    /** How long the loop has done nothing, if that is too long; null if it works. From any thread. */
+    /** How long the loop has done nothing, if others miss it by now; null if it works. From any thread. */
     @Nullable
     Duration blocked() {
-        return late();
+        Duration passed = Duration.ofNanos(group.time().nanos() - beatAt);
+        return passed.minus(interval).compareTo(group.timing().electionTimeoutMin()) >= 0 ? passed : null;
     }
 
     /** How long the loop had done nothing until a moment ago; null if it had not. From any thread. */
@@ -55,11 +56,5 @@ final class LoopDelayMonitor {
         long mentioned =
                 group.timing().electionTimeoutMax().multipliedBy(MENTIONED).toNanos();
         return realTime.nanos() - stalledAt <= mentioned ? stall : null;
-    }
-
-    /** Others miss a node that is paused for an election timeout. */
-    private @Nullable Duration late() {
-        Duration passed = Duration.ofNanos(group.time().nanos() - beatAt);
-        return passed.minus(interval).compareTo(group.timing().electionTimeoutMin()) >= 0 ? passed : null;
     }
 }

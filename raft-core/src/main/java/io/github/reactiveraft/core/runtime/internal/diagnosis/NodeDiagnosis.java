@@ -10,6 +10,7 @@ import io.github.reactiveraft.api.model.RaftResponse.Refused;
 import io.github.reactiveraft.api.model.Sender;
 import io.github.reactiveraft.api.session.Problem;
 import io.github.reactiveraft.api.session.ProblemCode;
+import io.github.reactiveraft.api.session.Problems;
 import io.github.reactiveraft.api.spi.RaftTransport;
 import io.github.reactiveraft.core.protocol.BootstrapRules;
 import io.github.reactiveraft.core.protocol.LatestHandshakes;
@@ -99,9 +100,8 @@ public final class NodeDiagnosis {
         }
         List<MemberFacts> members =
                 peers.members().stream().map(peer -> member(peer, view)).toList();
-        NodeProblems found =
-                new NodeProblems(facts, DiagnosisRules.complete(facts, all, members, contacts.lateInterval()));
-        return facts.hasLeader() ? found : withSuccessor(found, facts, view);
+        List<Problem> found = DiagnosisRules.complete(facts, all, members, contacts.lateInterval());
+        return new NodeProblems(facts, facts.hasLeader() ? found : withSuccessor(found, facts, view));
     }
 
     /**
@@ -145,7 +145,7 @@ public final class NodeDiagnosis {
     /**
      * After a forced recovery, starting the other lost members again would bring the old cluster back beside the new.
      */
-    private static NodeProblems withSuccessor(NodeProblems found, NodeFacts facts, RaftView view) {
+    private static List<Problem> withSuccessor(List<Problem> found, NodeFacts facts, RaftView view) {
         ClusterIdentity own = view.binding().bound();
         for (LatestHandshakes.Received received : view.binding().handshakes().latest()) {
             ClusterIdentity other = received.handshake().cluster();
@@ -153,20 +153,19 @@ public final class NodeDiagnosis {
             if (own != null
                     && other != null
                     && other.parent().equals(Optional.of(own.id()))
-                    && found.diagnosis().cause() == Diagnosis.Cause.UNREACHABLE) {
+                    && Problems.arrange(found).get(0).cause().code() == ProblemCode.UNREACHABLE) {
+                Stream<Problem> lost = found.stream().filter(problem -> problem.code() == ProblemCode.UNREACHABLE);
                 String sentence = view.self() + " has no leader, and " + node + " belongs to cluster " + other.id()
                         + ", which was restored or recovered from this cluster, " + own.id()
                         + ": if that has replaced this one, move the directory of " + view.self()
                         + " aside and start it empty; otherwise start "
-                        + DiagnosisPhrases.list(found.diagnosis().members()) + " again";
+                        + DiagnosisPhrases.list(DiagnosisRules.membersOf(lost)) + " again";
                 Problem successor = facts.problem(ProblemCode.OTHER_CLUSTER, node, Problem.Wording.whole(sentence));
-                Stream<Problem> rest = found.all().stream()
+                Stream<Problem> rest = found.stream()
                         .filter(problem ->
                                 !problem.code().isSilence() && !problem.code().isLackOfLeader());
-                return new NodeProblems(
-                        facts,
-                        Stream.concat(Stream.of(successor.withProbes(facts.byQuorum(), true)), rest)
-                                .toList());
+                return Stream.concat(Stream.of(successor.withProbes(facts.byQuorum(), true)), rest)
+                        .toList();
             }
         }
         return found;

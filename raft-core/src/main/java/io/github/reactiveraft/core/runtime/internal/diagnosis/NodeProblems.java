@@ -5,13 +5,14 @@ import io.github.reactiveraft.api.Diagnosis.Cause;
 import io.github.reactiveraft.api.Health;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.session.Problem;
+import io.github.reactiveraft.api.session.Problem.Wording;
 import io.github.reactiveraft.api.session.ProblemCode;
 import io.github.reactiveraft.api.session.Problems;
 import io.github.reactiveraft.api.session.Problems.Tree;
-import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -145,19 +146,19 @@ public final class NodeProblems {
                         .orElse("");
     }
 
-    /** Joins those of whom the same is to be said, and ends with the remedy of the first. */
+    /** Joins those that share a predicate with a plural, and ends with the remedy of the first for all of them. */
     private static String clause(List<Problem> problems) {
-        List<String> clauses = new ArrayList<>();
-        problems.stream()
+        Map<Object, List<Wording>> alike = problems.stream()
                 .map(Problem::wording)
-                .collect(Collectors.groupingBy(Problem.Wording::predicate, LinkedHashMap::new, Collectors.toList()))
-                .forEach((predicate, alike) -> clauses.add(DiagnosisPhrases.list(alike.stream()
-                                .map(wording -> Objects.requireNonNullElse(wording.who(), "it"))
+                .collect(Collectors.groupingBy(
+                        one -> one.hasPlural() ? one.predicate() : one, LinkedHashMap::new, Collectors.toList()));
+        String members = DiagnosisPhrases.list(DiagnosisRules.membersOf(problems.stream()));
+        return alike.values().stream()
+                .map(same -> DiagnosisPhrases.list(same.stream()
+                                .map(one -> Objects.requireNonNullElse(one.who(), "it"))
                                 .toList())
-                        + " " + (alike.size() == 1 ? predicate : DiagnosisPhrases.plural(predicate))));
-        return String.join(", and ", clauses)
-                + problems.get(0)
-                        .wording()
-                        .remedyFor(DiagnosisPhrases.list(DiagnosisRules.membersOf(problems.stream())));
+                        + " " + same.get(0).predicateFor(same.size()))
+                .collect(Collectors.joining(
+                        ", and ", "", problems.get(0).wording().remedyFor(members)));
     }
 }

@@ -15,7 +15,9 @@ import java.net.ProtocolException;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +25,8 @@ import org.jspecify.annotations.Nullable;
 final class PeerProblems {
 
     private static final String CORRECT_ADDRESS = "correct the address of %s";
-    private static final String SEE_TO_DISK = "free some space on the machine of %s, or check the device";
+    private static final String CORRECT_NAME = "; if it is right, correct the name on the node that has the wrong one";
+    static final String CHECK_DEVICE = "check the device of %s, and what else uses it";
     private static final String IF_MAJORITY_IS_LOST =
             "if a majority has lost its data, recover by force (raft log unsafe-recover, or unsafe-recover-host) or restore a backup";
 
@@ -34,21 +37,26 @@ final class PeerProblems {
     private final MemberFacts member;
     private final PeerFacts contact;
     private final NodeFacts facts;
+    private final boolean reachesNobody;
 
-    private PeerProblems(MemberFacts member, NodeFacts facts) {
+    private PeerProblems(MemberFacts member, NodeFacts facts, boolean reachesNobody) {
+        this.reachesNobody = reachesNobody;
         this.facts = facts;
         this.member = member;
         this.contact = member.contact();
     }
 
-    /** Null if nothing is known to be wrong. */
-    static @Nullable Problem of(MemberFacts member, NodeFacts facts) {
-        PeerProblems problems = new PeerProblems(member, facts);
-        Problem found = problems.find();
-        if (found != null) {
-            return found;
-        }
-        return facts.hasLeader() ? problems.withoutCalls() : problems.withoutVote(facts.isElectionOverdue());
+    /** At most one for each member. */
+    static List<Problem> of(List<MemberFacts> members, NodeFacts facts) {
+        List<PeerFacts> voters = members.stream()
+                .filter(member -> facts.quorum().membership().hasVoter(member.id()))
+                .map(MemberFacts::contact)
+                .toList();
+        boolean reachesNobody =
+                !voters.isEmpty() && voters.stream().allMatch(voter -> voter.silence() != null && !voter.isHeard());
+        return members.stream()
+                .flatMap(member -> Stream.ofNullable(new PeerProblems(member, facts, reachesNobody).find()))
+                .toList();
     }
 
     /** Of a follower that hears its leader, but cannot call it. */
@@ -79,14 +87,15 @@ final class PeerProblems {
         if (objection != null && (refusal == null || !MISDIRECTED.contains(refusal.reason()))) {
             return objected(objection);
         }
-        if (refusal != null) {
-            return refused(refusal);
+        Problem refused = refusal == null ? null : refused(refusal);
+        if (refused != null) {
+            return refused;
         }
         Refused entriesRefusal = contact.entriesRefusal();
         if (entriesRefusal != null) {
             return overloaded(entriesRefusal);
         }
-        return null;
+        return facts.hasLeader() ? withoutCalls() : withoutVote();
     }
 
     /** Without a leader, this node may be the odd one, and its data may still be the only good copy. */
@@ -102,9 +111,11 @@ final class PeerProblems {
                         ProblemCode.OTHER_CLUSTER,
                         objection.message(),
                         "does not count towards the quorum, because of data of another cluster",
-                        facts.hasLeader()
-                                ? "if this is the cluster to keep, move the directory of %s aside and start it empty"
-                                : "decide which cluster to keep; move the directories of the other one aside, and start its nodes empty");
+                        // This node cannot tell a stranger in the member's place from a wrong address.
+                        CORRECT_ADDRESS
+                                + (facts.hasLeader()
+                                        ? "; if it is right, and this is the cluster to keep, move the directory of %s aside and start it empty"
+                                        : "; if it is right, see 'There are two clusters' in docs/operate/troubleshooting.md"));
             case VERSION ->
                 problem(
                         ProblemCode.OTHER_VERSION,
@@ -128,14 +139,16 @@ final class PeerProblems {
         };
     }
 
-    /** @param isElectionOver whether a member with newer entries would have started an election by now */
-    private @Nullable Problem withoutVote(boolean isElectionOver) {
+    private @Nullable Problem withoutVote() {
         if (contact.isVoteLate()) {
             return problem(
-                    ProblemCode.DISK_STALLED, "stores no vote, as the disk or the process has stalled", SEE_TO_DISK);
+                    ProblemCode.DISK_STALLED,
+                    "stores no vote, as the disk or the process has stalled",
+                    "ask %s for the reason, and check the device");
         }
         Status status = contact.status();
-        return isElectionOver && contact.isDenying() && status != null && status.leader() == null
+        // A member with newer entries would have started an election by then.
+        return facts.isElectionOverdue() && contact.isDenying() && status != null && status.leader() == null
                 ? problem(
                         ProblemCode.VOTE_DENIED,
                         "claims newer entries than this node without starting an election",
@@ -180,9 +193,16 @@ final class PeerProblems {
                 ? problem(
                         ProblemCode.UNREACHABLE,
                         why,
-                        "has not answered for " + DiagnosisPhrases.duration(silence),
-                        "start %s again, or fix the network")
-                : problem(ProblemCode.NOT_STARTED, why, "has never answered", "start %s, or correct the address");
+                        Problem.Wording.HAS + " not answered for " + DiagnosisPhrases.duration(silence),
+                        "start %s again, or fix the network"
+                                + (reachesNobody
+                                        ? "; " + facts.self() + " reaches no other voter, so it may be cut off itself"
+                                        : ""))
+                : problem(
+                        ProblemCode.NOT_STARTED,
+                        why,
+                        Problem.Wording.HAS + " never answered",
+                        "start %s, or correct the address");
     }
 
     private @Nullable Problem refused(Refused refusal) {
@@ -193,15 +213,15 @@ final class PeerProblems {
                         ProblemCode.OTHER_CLUSTER,
                         ReleasedTexts.withoutAdvice(refusal),
                         "cannot be reached, as a member of another cluster answers there",
-                        CORRECT_ADDRESS + ", or the name of one of the clusters");
+                        CORRECT_ADDRESS + CORRECT_NAME);
             case GROUP ->
                 problem(
                         ProblemCode.OTHER_GROUP,
                         ReleasedTexts.withoutAdvice(refusal),
                         "cannot be reached, as a member of another group answers there",
                         ReleasedTexts.reasonOf(refusal) == FailureReason.HOST_AND_SINGLE_NODE
-                                ? "restart all members as hosts or all as single nodes, because %s and this node differ in that"
-                                : CORRECT_ADDRESS + ", or the name of one of the groups");
+                                ? "run all members as hosts or all as single nodes, because %s and this node differ in that"
+                                : CORRECT_ADDRESS + CORRECT_NAME);
             case VERSION ->
                 problem(
                         ProblemCode.OTHER_VERSION,
@@ -212,7 +232,7 @@ final class PeerProblems {
                 problem(
                         ProblemCode.DIFFERENT_MEMBERS,
                         "refuses this node, because of a different list of members",
-                        "compare the member lists of %s and of this node, and start the wrong one anew");
+                        "compare the member lists of %s and of this node, and correct the wrong one");
             case NOT_RUNNING ->
                 problem(ProblemCode.UNREACHABLE, "is starting or stopping", "wait a moment, or start %s again");
             case OVERLOADED -> overloaded(refusal);
@@ -234,7 +254,7 @@ final class PeerProblems {
             case DISK_FULL ->
                 problem(ProblemCode.DISK_FULL, "takes no entries, as the disk is full", "free some space on %s");
             case DISK_STALLED ->
-                problem(ProblemCode.DISK_STALLED, "takes no entries, as the disk has stalled", SEE_TO_DISK);
+                problem(ProblemCode.DISK_STALLED, "takes no entries, as the disk has stalled", CHECK_DEVICE);
             default ->
                 problem(ProblemCode.OVERLOADED, refusal.message(), "has too much to do", "see what keeps %s busy");
         };

@@ -26,7 +26,7 @@ final class SpeedProblems {
             Problem.Subject subject = new Problem.Subject(isOfHosts ? null : facts.group(), member, facts.self());
             Optional<Slowness> slow = Optional.ofNullable(
                             succession.slowMembers().get(member))
-                    .filter(one -> one.evidence().isConfirmed() && one.isFault());
+                    .filter(one -> one.evidence().isWorthReporting() && one.isFault());
             Duration left = succession.probations().timeLeft(member);
             boolean wouldLead = isOfHosts
                     || (members.isPreferred(member)
@@ -47,7 +47,6 @@ final class SpeedProblems {
     }
 
     private static String remedy(Slowness slow) {
-
         return switch (slow.kind()) {
             case PAUSES -> "Look at its garbage collection, memory and processors";
             case DISK -> "Check the device, and what else uses it";

@@ -22,8 +22,8 @@ public final class FailingTasks {
 
     private static final Logger LOG = LoggerFactory.getLogger(FailingTasks.class);
 
-    /** A task that tries again within seconds, and has not failed for so long, is no longer needed. */
-    private static final Duration FORGOTTEN_AFTER = Duration.ofSeconds(30);
+    /** A task that tries again within ten seconds, and has not failed for so long, is no longer needed. */
+    private static final Duration FORGOTTEN_AFTER = Duration.ofSeconds(12);
 
     private final String node;
     private final NodeTime time;

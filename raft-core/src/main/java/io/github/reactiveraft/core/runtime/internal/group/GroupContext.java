@@ -6,6 +6,8 @@ import io.github.reactiveraft.api.RaftSettings;
 import io.github.reactiveraft.api.RaftTiming;
 import io.github.reactiveraft.api.internal.Tuning;
 import io.github.reactiveraft.api.session.Admission;
+import io.github.reactiveraft.api.session.Problem;
+import io.github.reactiveraft.api.session.ProblemCode;
 import io.github.reactiveraft.api.spi.NodeTime;
 import io.github.reactiveraft.core.runtime.NodeParts;
 import io.github.reactiveraft.core.runtime.StepObserver;
@@ -129,6 +131,11 @@ public record GroupContext(
         return host.isShared()
                 ? settings.node() + " group=" + settings.group()
                 : settings.node().value();
+    }
+
+    /** A problem of a member of this group, which this node reports. */
+    public Problem problem(ProblemCode code, NodeId member, String sentence) {
+        return Problem.of(code, new Problem.Subject(settings.group(), member, self()), Problem.Wording.whole(sentence));
     }
 
     public Tuning tuning() {

@@ -1,9 +1,8 @@
 package io.github.reactiveraft.core.runtime.internal.identity;
 
 import io.github.reactiveraft.api.ClusterIdentity;
-import io.github.reactiveraft.api.Diagnosis;
-import io.github.reactiveraft.api.Diagnosis.Cause;
 import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.session.ProblemCode;
 import io.github.reactiveraft.core.protocol.BootstrapRules;
 import io.github.reactiveraft.core.protocol.Handshake;
 import io.github.reactiveraft.core.protocol.Handshake.Listing;
@@ -24,9 +23,10 @@ import org.jspecify.annotations.Nullable;
  * only the committed membership of its own cluster. What strangers say concerns only a node that has nothing to lose,
  * or that has begun a cluster alone.
  *
+ * @param members those that it is about
  * @param isLasting whether the node's status reports it, because it may need an operator
  */
-record IdentityProblem(Diagnosis diagnosis, boolean isLasting) {
+record IdentityProblem(ProblemCode code, List<NodeId> members, String sentence, boolean isLasting) {
 
     /** Null if there is none. */
     static @Nullable IdentityProblem of(RaftView view, boolean readmitsEmptyMembers) {
@@ -69,7 +69,7 @@ record IdentityProblem(Diagnosis diagnosis, boolean isLasting) {
         }
         return problem(
                 view,
-                Cause.OTHER_CLUSTER,
+                ProblemCode.OTHER_CLUSTER,
                 true,
                 " does not serve, because the same cluster was also restored or recovered on "
                         + rival.from().node()
@@ -102,7 +102,7 @@ record IdentityProblem(Diagnosis diagnosis, boolean isLasting) {
                     && known != view.binding().directory()) {
                 return problem(
                         view,
-                        Cause.OTHER_CLUSTER,
+                        ProblemCode.OTHER_CLUSTER,
                         true,
                         " does not serve, because it is the only member of cluster " + cluster + ", but "
                                 + received.from().node()
@@ -156,7 +156,7 @@ record IdentityProblem(Diagnosis diagnosis, boolean isLasting) {
         }
         return problem(
                 view,
-                Cause.OTHER_CLUSTER,
+                ProblemCode.OTHER_CLUSTER,
                 true,
                 " does not begin cluster " + cluster + ", because " + majority.getValue() + " still run cluster "
                         + majority.getKey()
@@ -181,7 +181,7 @@ record IdentityProblem(Diagnosis diagnosis, boolean isLasting) {
                     ? null
                     : problem(
                             view,
-                            Cause.CHANGING_MEMBERS,
+                            ProblemCode.CHANGING_MEMBERS,
                             false,
                             " is being added to cluster " + cluster
                                     + ": wait until it has the log, or check that the leader can reach it");
@@ -192,11 +192,14 @@ record IdentityProblem(Diagnosis diagnosis, boolean isLasting) {
         if (!latest.isMember()) {
             String when = own.isMember() ? " while it was away" : ", whose members are " + view.membership();
             return problem(
-                    view, Cause.REMOVED, true, " was removed from the cluster" + when + ": stop it, or add it again");
+                    view,
+                    ProblemCode.REMOVED,
+                    true,
+                    " was removed from the cluster" + when + ": stop it, or add it again");
         }
         return problem(
                 view,
-                Cause.DATA_OUTDATED,
+                ProblemCode.DATA_OUTDATED,
                 true,
                 " was re-added with another directory since it ran with this one: "
                         + (readmitsEmptyMembers
@@ -225,7 +228,7 @@ record IdentityProblem(Diagnosis diagnosis, boolean isLasting) {
         if (!others.isEmpty() && view.log().lastIndex() == 0) {
             return problem(
                     view,
-                    Cause.DIFFERENT_MEMBERS,
+                    ProblemCode.DIFFERENT_MEMBERS,
                     true,
                     " cannot bootstrap a cluster with nodes that were given other initial members (" + view.self()
                             + " with " + initial + others + "): correct the lists, and start those nodes again");
@@ -234,12 +237,11 @@ record IdentityProblem(Diagnosis diagnosis, boolean isLasting) {
         return obstacle == null || obstacle.kind() != BootstrapRules.Kind.NO_ANSWER
                 ? null
                 : new IdentityProblem(
-                        new Diagnosis(
-                                Cause.NOT_STARTED,
-                                obstacle.nodes(),
-                                view.self()
-                                        + " is empty, and bootstraps a cluster only when all initial members answer: start "
-                                        + obstacle.nodes() + ", or correct the addresses"),
+                        ProblemCode.NOT_STARTED,
+                        obstacle.nodes(),
+                        view.self()
+                                + " is empty, and bootstraps a cluster only when all initial members answer: start "
+                                + obstacle.nodes() + ", or correct the addresses",
                         false);
     }
 
@@ -250,7 +252,7 @@ record IdentityProblem(Diagnosis diagnosis, boolean isLasting) {
         if (!listing.isMember()) {
             return problem(
                     view,
-                    Cause.NOT_ADDED,
+                    ProblemCode.NOT_ADDED,
                     false,
                     " waits to be added to " + cluster
                             + ": run 'raft members --add' on that cluster, or 'raft hosts add' for a host; listing it in the settings is not enough");
@@ -258,7 +260,7 @@ record IdentityProblem(Diagnosis diagnosis, boolean isLasting) {
         if (listing.directory() == 0 || listing.directory() == view.binding().directory()) {
             return problem(
                     view,
-                    Cause.NOT_ADDED,
+                    ProblemCode.NOT_ADDED,
                     false,
                     " waits to be admitted by the leader of " + cluster
                             + ": keep the other members running, and check that they can reach it");
@@ -268,7 +270,7 @@ record IdentityProblem(Diagnosis diagnosis, boolean isLasting) {
                 : "remove it from the members and add it again";
         return problem(
                 view,
-                Cause.DATA_LOST,
+                ProblemCode.DATA_LOST,
                 true,
                 " does not count towards the quorum, because it lost its data or has the wrong directory (it is empty, but "
                         + cluster
@@ -278,7 +280,7 @@ record IdentityProblem(Diagnosis diagnosis, boolean isLasting) {
                         + "; if a majority has lost its data, recover by force (raft log unsafe-recover, or unsafe-recover-host) on a member that has its own, or restore a backup");
     }
 
-    private static IdentityProblem problem(RaftView view, Cause cause, boolean isLasting, String predicate) {
-        return new IdentityProblem(new Diagnosis(cause, List.of(view.self()), view.self() + predicate), isLasting);
+    private static IdentityProblem problem(RaftView view, ProblemCode code, boolean isLasting, String predicate) {
+        return new IdentityProblem(code, List.of(view.self()), view.self() + predicate, isLasting);
     }
 }

@@ -2,10 +2,11 @@ package io.github.reactiveraft.core.runtime.internal.identity;
 
 import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.ClusterIdentity;
-import io.github.reactiveraft.api.Diagnosis;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.Role;
+import io.github.reactiveraft.api.session.Problem;
+import io.github.reactiveraft.api.session.ProblemCode;
 import io.github.reactiveraft.api.spi.StorageException;
 import io.github.reactiveraft.core.protocol.ClusterBindingState;
 import io.github.reactiveraft.core.protocol.Event;
@@ -119,26 +120,17 @@ public final class NodeIdentity {
         if (!Objects.equals(lasting, reported)) {
             // Hosts remove and refill their replicas by themselves, so the advice would mislead.
             boolean isLogged = !group.host().isShared();
-            if (isLogged
-                    && lasting != null
-                    && (reported == null
-                            || reported.diagnosis().cause()
-                                    != lasting.diagnosis().cause())) {
-                logger.warn("node={} {}", group.logName(), lasting.diagnosis().sentence());
+            if (isLogged && lasting != null && (reported == null || reported.code() != lasting.code())) {
+                logger.warn("node={} {}", group.logName(), lasting.sentence());
             }
             if (isLogged && lasting == null) {
                 logger.info("node={} no longer has the problem that it has warned of", group.logName());
             }
             reported = lasting;
-            if (lasting != null
-                    && lasting.diagnosis().cause() == Diagnosis.Cause.OTHER_CLUSTER
-                    && view.role() == Role.LEADER) {
+            if (lasting != null && lasting.code() == ProblemCode.OTHER_CLUSTER && view.role() == Role.LEADER) {
                 loop.emit(new Event.QuorumLost(view.epoch()));
             }
-            publisher.identityProblem(
-                    lasting == null
-                            ? null
-                            : new RaftException.Unavailable(lasting.diagnosis().sentence()));
+            publisher.identityProblem(lasting == null ? null : new RaftException.Unavailable(lasting.sentence()));
         }
         reportStrangers(view);
     }
@@ -188,10 +180,14 @@ public final class NodeIdentity {
         return IdentityProblem.of(view, group.settings().readmitsEmptyMembers());
     }
 
-    /** Why this node does not serve as a member; null if nothing is known against it. From any thread. */
-    public @Nullable Diagnosis diagnosis() {
-        IdentityProblem problem = problem(loop.view());
-        return problem == null ? null : problem.diagnosis();
+    /** Why this node does not serve as a member; empty if nothing is known against it. From any thread. */
+    public List<Problem> problems() {
+        IdentityProblem found = problem(loop.view());
+        return found == null
+                ? List.of()
+                : found.members().stream()
+                        .map(member -> group.problem(found.code(), member, found.sentence()))
+                        .toList();
     }
 
     /**

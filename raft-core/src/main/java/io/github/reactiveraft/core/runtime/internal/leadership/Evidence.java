@@ -25,6 +25,8 @@ public record Evidence(int score, boolean isConfirmed, int quietCount, boolean i
     /** So many good rounds do not make up for a hang, so that hangs which recur add up. */
     private static final int HANG_ROUNDS = 15;
 
+    private static final int REPORTED_ROUNDS = 10;
+
     /** Evidence is dropped after so many rounds without a slow one, also if they had no figures. */
     private static final int MAX_QUIET_ROUNDS = 120;
 
@@ -45,6 +47,11 @@ public record Evidence(int score, boolean isConfirmed, int quietCount, boolean i
     /** Whether more than a single round was slow. */
     public boolean isLikely() {
         return isConfirmed || score > SLOW_SCORE;
+    }
+
+    /** Whether it is confirmed, and the last slow round is recent enough to tell an operator about the present. */
+    public boolean isWorthReporting() {
+        return isConfirmed && quietCount < (isOfHang ? HANG_ROUNDS : REPORTED_ROUNDS);
     }
 
     /** Whether one of the last two rounds was slow. */

@@ -16,6 +16,7 @@ import io.github.reactiveraft.core.runtime.StepObserver;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,8 +35,12 @@ public final class EntryTimestamps implements StepObserver {
     private final GroupContext group;
     private final LogClock logClock;
     private final StartPoint start;
-    /** How far the log's time is ahead of the wall clock; 0 if they are about the same. */
-    private volatile long aheadMillis;
+    /** The log's time in milliseconds at the monotonic time 0, for other threads. It is valid once it is known. */
+    private volatile long originMillis;
+    /** The {@code logNanos()} at which the origin was noted. */
+    private volatile long notedAt;
+    /** Whether this member has written a new entry, whose timestamp was the present time. */
+    private volatile boolean isKnown;
 
     private boolean hasWarned;
     private long warnedAt;
@@ -56,9 +61,10 @@ public final class EntryTimestamps implements StepObserver {
 
     /** The timestamp for new entries, in milliseconds since the epoch. */
     public long now() {
+        long nanos = group.time().logNanos();
         long wallMillis = group.time().wallMillis();
-        long now = logClock.now(group.time().logNanos(), wallMillis);
-        compare(now, wallMillis);
+        long now = logClock.now(nanos, wallMillis);
+        compare(now, nanos, wallMillis);
         return now;
     }
 
@@ -77,7 +83,9 @@ public final class EntryTimestamps implements StepObserver {
 
     /** The current leader has told its time, in answer to a request at this {@code logNanos()}. */
     public void heardLeader(LogClock.Reading leader, long askedAt) {
-        logClock.followLeader(leader, askedAt, group.time().logNanos());
+        long nanos = group.time().logNanos();
+        logClock.followLeader(leader, askedAt, nanos);
+        note(logClock.reading(nanos).millis(), nanos);
     }
 
     @Override
@@ -122,39 +130,53 @@ public final class EntryTimestamps implements StepObserver {
                 && received.request().term() == entries.term(last)
                 && received.request().commitIndex() < last) {
             // Not committed yet: so the entry is new, and its timestamp is the present time.
-            logClock.followLeader(timestamp, group.time().logNanos());
+            long nanos = group.time().logNanos();
+            logClock.followLeader(timestamp, nanos);
             // Not the timestamp itself, which is old if the entry has waited for a paused process.
-            compare(
-                    logClock.reading(group.time().logNanos()).millis(),
-                    group.time().wallMillis());
+            compare(logClock.reading(nanos).millis(), nanos, group.time().wallMillis());
         } else {
             logClock.advanceTo(timestamp, group.time().logNanos());
         }
     }
 
-    private void compare(long timestamp, long wallMillis) {
-        long ahead = timestamp - wallMillis;
+    private void compare(long logMillis, long nanos, long wallMillis) {
+        note(logMillis, nanos);
+        isKnown = true;
+        long ahead = logMillis - wallMillis;
         boolean isFar = Math.abs(ahead) > LogClock.FAR_MILLIS;
-        aheadMillis = isFar ? ahead : 0;
         if (isFar && !hasWarned) {
             hasWarned = true;
-            warnedAt = group.time().logNanos();
-            LOG.warn("node={} {}", group.logName(), problem());
-        } else if (!isFar && group.time().logNanos() - warnedAt > QUIET_NANOS) {
+            warnedAt = nanos;
+            LOG.warn("node={} {}", group.logName(), describe(ahead));
+        } else if (!isFar && nanos - warnedAt > QUIET_NANOS) {
             hasWarned = false;
         }
     }
 
-    /** What is wrong with the clocks; null if nothing is, as far as the latest entries show. From any thread. */
+    private void note(long logMillis, long nanos) {
+        originMillis = logMillis - TimeUnit.NANOSECONDS.toMillis(nanos);
+        notedAt = nanos;
+    }
+
+    /**
+     * Says how far the timestamp that a new entry would get now is from the wall clock; null if they are about the
+     * same. From any thread.
+     */
     @Nullable
     public String problem() {
-        long ahead = aheadMillis;
-        return ahead == 0
-                ? null
-                : "the log's time is " + Math.abs(ahead) / 1_000 + " s " + (ahead > 0 ? "ahead of" : "behind")
-                        + " this machine's wall clock, as a member's clock is wrong or was set, and follows the leader's"
-                        + " clock by at most " + 1_000 / LogClock.CORRECTION
-                        + " ms a second: check the clocks of all members"
-                        + (ahead > 0 ? "" : "; if they are right, stop all members and start them again to correct it");
+        long nanos = group.time().logNanos();
+        long ahead = originMillis
+                + TimeUnit.NANOSECONDS.toMillis(nanos)
+                - group.time().wallMillis();
+        long left = Math.abs(ahead) - TimeUnit.NANOSECONDS.toMillis(nanos - notedAt) / LogClock.CORRECTION;
+        return isKnown && left > LogClock.FAR_MILLIS ? describe(Long.signum(ahead) * left) : null;
+    }
+
+    private static String describe(long aheadMillis) {
+        return "the log's time is " + Math.round(Math.abs(aheadMillis) / 1_000.0) + " s "
+                + (aheadMillis > 0 ? "ahead of" : "behind")
+                + " this machine's wall clock, as a member's clock is wrong or was set, and follows the leader's"
+                + " clock by at most " + 1_000 / LogClock.CORRECTION
+                + " ms a second: check the clocks of all members, and if they are right, wait";
     }
 }

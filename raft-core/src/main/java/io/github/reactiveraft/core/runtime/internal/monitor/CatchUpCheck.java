@@ -23,6 +23,7 @@ final class CatchUpCheck {
     private long goalAt;
     private volatile long recentUntil;
     private volatile long committed;
+    private volatile long offeredIndex;
     private volatile long lastApplied;
 
     CatchUpCheck(GroupContext group) {
@@ -41,8 +42,13 @@ final class CatchUpCheck {
         }
     }
 
-    /** The leader may be far beyond this index, so to get there proves nothing. */
-    void committedAtLeast(long index) {
+    /** The leader offers a snapshot. It may be far beyond this index, so to get there proves nothing. */
+    void offered(long snapshotIndex) {
+        offeredIndex = snapshotIndex;
+        committedAtLeast(snapshotIndex);
+    }
+
+    private void committedAtLeast(long index) {
         if (index > committed) {
             committed = index;
         }
@@ -69,6 +75,10 @@ final class CatchUpCheck {
 
     private boolean isRestoring(RaftView view) {
         return lastApplied < view.log().base().index();
+    }
+
+    boolean awaitsState(RaftView view) {
+        return lastApplied == 0 || lastApplied < offeredIndex || isRestoring(view);
     }
 
     long lag() {

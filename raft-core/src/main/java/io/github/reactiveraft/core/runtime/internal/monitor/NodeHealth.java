@@ -46,7 +46,7 @@ public final class NodeHealth implements StepObserver {
         } else if (event instanceof Event.InstallReceived install
                 && isLeader(install.from().node(), install.request().term(), view)) {
             contact.leaderHeard();
-            catchUp.committedAtLeast(install.request().snapshot().index());
+            catchUp.offered(install.request().snapshot().index());
         }
         next.onStep(event, effects, view);
     }
@@ -58,6 +58,11 @@ public final class NodeHealth implements StepObserver {
     /** The state has reached an index. */
     public void applied(long index, RaftView view) {
         catchUp.applied(index, view);
+    }
+
+    /** Whether nothing has been applied yet, or the state is about to be replaced by a snapshot. */
+    public boolean awaitsState(RaftView view) {
+        return catchUp.awaitsState(view);
     }
 
     public long applyLag() {

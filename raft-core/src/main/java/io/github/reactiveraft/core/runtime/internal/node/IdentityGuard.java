@@ -1,7 +1,7 @@
 package io.github.reactiveraft.core.runtime.internal.node;
 
-import io.github.reactiveraft.api.Diagnosis;
 import io.github.reactiveraft.api.model.Recovered;
+import io.github.reactiveraft.api.session.Problem;
 import io.github.reactiveraft.api.spi.PeerReply;
 import io.github.reactiveraft.api.spi.RaftTransport;
 import io.github.reactiveraft.api.spi.RequestHandler;
@@ -19,7 +19,6 @@ import io.github.reactiveraft.core.runtime.internal.loop.StatusPublisher;
 import io.github.reactiveraft.core.runtime.internal.peer.Handshaker;
 import io.github.reactiveraft.core.runtime.internal.peer.PeerClients;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.ILoggerFactory;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -84,14 +83,13 @@ final class IdentityGuard {
         withoutId.heard(reply);
     }
 
-    /** Why the node does not serve as a member; null if nothing is known against it. From any thread. */
-    @Nullable
-    Diagnosis diagnosis() {
-        return identity.diagnosis();
+    /** Why the node does not serve as a member; empty if nothing is known against it. From any thread. */
+    List<Problem> problems() {
+        return identity.problems();
     }
 
     /** The same for a cluster without an id. */
-    List<Diagnosis> diagnosesWithoutId() {
-        return withoutId.diagnoses();
+    List<Problem> problemsWithoutId() {
+        return withoutId.problems();
     }
 }

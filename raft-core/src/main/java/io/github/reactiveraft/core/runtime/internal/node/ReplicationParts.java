@@ -101,7 +101,7 @@ final class ReplicationParts {
         logClock = new EntryTimestamps(group, lastEntry(recovered), recovered.lastTimestamp());
         handshaker = new Handshaker(group, transport, this::loop, logClock, this::introduced);
         peers = new PeerClients(group, transport, () -> loop().view(), later.heard(), handshaker);
-        contacts = new InboundRequestTracker(group.withContactClock(), peers, logClock);
+        contacts = new InboundRequestTracker(group, peers, logClock);
         health = new NodeHealth(group.withContactClock(), contacts);
         meters = new NodeMeters(group, health);
         RaftCore core = new RaftCore(group.self(), recovered, binding);

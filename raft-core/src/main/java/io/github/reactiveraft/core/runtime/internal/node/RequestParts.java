@@ -96,8 +96,8 @@ final class RequestParts<C, Q, R> {
                 group,
                 replication.health,
                 new LocalProblems.Sources(
-                        identity::diagnosis,
-                        identity::diagnosesWithoutId,
+                        identity::problems,
+                        identity::problemsWithoutId,
                         replication.logClock::problem,
                         upgrades::isRollingBack,
                         state.replica.execution(),

@@ -48,6 +48,7 @@ public final class PeerContactHistory {
     private volatile long statusAskedAt;
     private volatile long statusAt;
     private volatile long entriesRefusedAt;
+    private volatile long failedAt;
     private volatile @Nullable Throwable failure;
     private volatile @Nullable Sender sender;
     private volatile boolean wasUnrecognised;
@@ -115,6 +116,7 @@ public final class PeerContactHistory {
     }
 
     void failed(Throwable cause) {
+        failedAt = now();
         failure = cause;
     }
 
@@ -175,14 +177,14 @@ public final class PeerContactHistory {
     public PeerFacts facts(Duration hostSilence) {
         long now = now();
         boolean isFresh = isFresh(askedAt, now);
-        Throwable problem = isFresh ? failure : null;
+        Throwable problem = isFresh(failedAt, now) ? failure : null;
         long since = unansweredSince;
         boolean isVoteLate = isFresh(voteAskedAt, now) && isLate(voteAwaitedSince, now);
         // Its status needs no disk: if the peer has answered that, only the vote is missing.
         boolean isAlive = isVoteLate && problem == null && statusAt > 0 && statusAt >= statusAskedAt;
         // Requests may still have come just before the peer died.
         boolean isHeardSince = since > 0
-                && isFresh(heardAt, now)
+                && isRecent(heardAt, now)
                 && heardAt - since >= timing.electionTimeoutMin().toNanos();
         long missedFor = Math.min(hostSilence.toNanos(), now - answeredAt);
         Duration unanswered = isFresh && since > 0 && !isAlive && (problem != null || isLate(since, now))
@@ -195,7 +197,7 @@ public final class PeerContactHistory {
                 problem,
                 isFresh ? sender : null,
                 isFresh ? refusal : null,
-                isFresh(entriesRefusedAt, now) ? entriesRefusal : null,
+                isRecent(entriesRefusedAt, now) ? entriesRefusal : null,
                 isFresh(deniedAt, now),
                 isVoteLate,
                 isFresh(statusAt, now) ? status : null);
@@ -205,9 +207,17 @@ public final class PeerContactHistory {
         return since > 0 && now - since >= timing.electionTimeoutMin().toNanos();
     }
 
-    /** A node without a leader asks more often than that. */
+    /** For what this node's next request will confirm or correct. One without a leader asks more often than that. */
     private boolean isFresh(long at, long now) {
-        return at > 0 && now - at <= 3 * timing.electionTimeoutMax().toNanos() * slowdown.getAsInt();
+        return at > 0
+                && now - at
+                        <= (2L + slowdown.getAsInt())
+                                * timing.electionTimeoutMax().toNanos();
+    }
+
+    /** For what no request of this node corrects, so that it has to expire by itself. */
+    private boolean isRecent(long at, long now) {
+        return at > 0 && now - at <= 3 * timing.electionTimeoutMax().toNanos();
     }
 
     private long now() {

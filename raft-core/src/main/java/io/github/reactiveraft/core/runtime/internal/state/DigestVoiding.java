@@ -26,7 +26,7 @@ import reactor.core.publisher.Mono;
  */
 public final class DigestVoiding {
 
-    private static final Duration PAUSE = Duration.ofSeconds(15);
+    private static final Duration PAUSE = Duration.ofSeconds(10);
 
     private final GroupContext group;
     private final GroupStorage storage;

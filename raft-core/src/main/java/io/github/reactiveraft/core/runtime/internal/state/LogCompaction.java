@@ -21,7 +21,10 @@ import reactor.util.retry.Retry;
  */
 public final class LogCompaction {
 
-    private static final int LONGEST_RETRY_MINUTES = 10;
+    /** A snapshot that keeps failing takes at most one part in this many of the time. */
+    private static final int RETRY_FACTOR = 60;
+
+    private static final Duration LONGEST_RETRY_PAUSE = Duration.ofMinutes(10);
     private static final Duration PAUSE = Duration.ofSeconds(10);
 
     private final SnapshotRequests snapshots;
@@ -79,13 +82,18 @@ public final class LogCompaction {
         Flux<SnapshotMeta> retries = snapshots
                 .taker()
                 .failures()
-                .switchMap(count -> Mono.delay(
-                                Duration.ofMinutes(Math.min(count, LONGEST_RETRY_MINUTES)),
-                                snapshots.group().loop())
-                        .filter(waited -> snapshots.taker().isFailing())
-                        .flatMap(waited -> snapshot()));
+                .switchMap(
+                        cost -> Mono.delay(retryPause(cost), snapshots.group().loop())
+                                .filter(waited -> snapshots.taker().isFailing())
+                                .flatMap(waited -> snapshot()));
         return drain.rounds(() -> isDue() ? snapshot() : Mono.<SnapshotMeta>empty())
                 .mergeWith(retries);
+    }
+
+    /** A failure is reported until an attempt succeeds, so the next one comes as soon as its cost allows. */
+    private static Duration retryPause(Duration cost) {
+        long nanos = Math.min(cost.toNanos() * RETRY_FACTOR, LONGEST_RETRY_PAUSE.toNanos());
+        return Duration.ofNanos(Math.max(nanos, PAUSE.toNanos()));
     }
 
     private Mono<SnapshotMeta> snapshot() {

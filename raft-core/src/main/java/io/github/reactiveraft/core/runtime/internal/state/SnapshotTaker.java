@@ -17,6 +17,7 @@ import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.group.GroupStorage;
 import io.github.reactiveraft.core.runtime.internal.loop.Throttle;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongFunction;
@@ -41,7 +42,7 @@ public final class SnapshotTaker {
     private final Throttle throttle;
     private final TrailingLog trailing;
     private final FailingTasks.Task taking;
-    private final Sinks.Many<Long> failures = Sinks.many().multicast().directBestEffort();
+    private final Sinks.Many<Duration> failures = Sinks.many().multicast().directBestEffort();
     private final Sinks.Many<Mono<SnapshotMeta>> captures =
             Sinks.many().unicast().onBackpressureBuffer();
     private BooleanSupplier isInQuestion = () -> false;
@@ -55,6 +56,7 @@ public final class SnapshotTaker {
     /** No snapshot keeps the log up to this index, not even for peers that catch up. */
     private long erasedUpTo;
 
+    private long capturedAt;
     private long failureCount;
     private String lastFailure = "";
 
@@ -132,8 +134,8 @@ public final class SnapshotTaker {
         return taking.problem().isPresent();
     }
 
-    /** Emits that count whenever it grows. */
-    Flux<Long> failures() {
+    /** Emits for each of them how long it had been worked on. */
+    Flux<Duration> failures() {
         return failures.asFlux();
     }
 
@@ -155,6 +157,7 @@ public final class SnapshotTaker {
             isWanted = true;
             return;
         }
+        capturedAt = group.time().nanos();
         isTaking = true;
         isWriting = true;
         isWanted = false;
@@ -218,12 +221,12 @@ public final class SnapshotTaker {
     private Mono<SnapshotTaken> giveUp(String what, @Nullable Throwable cause) {
         taking.failed(
                 "cannot " + what + " a snapshot of its state (" + cause
-                        + "), so its log grows: remove the cause, and it tries again within minutes",
+                        + "), so its log grows: remove the cause, and it tries again by itself",
                 cause);
         failureCount++;
         lastFailure = String.valueOf(cause);
         isTaking = false;
-        failures.emitNext(failureCount, FAIL_FAST);
+        failures.emitNext(Duration.ofNanos(group.time().nanos() - capturedAt), FAIL_FAST);
         return Mono.empty();
     }
 

@@ -50,6 +50,16 @@ class InboundRequestTrackerTest {
     }
 
     @Test
+    void lateHeartbeatsAreForgottenWithinTenSeconds() {
+        hear(HEARTBEAT, Duration.ofMinutes(1), 3);
+        assertThat(contacts.lateInterval()).isNotNull();
+
+        bench.pass(Duration.ofSeconds(10));
+
+        assertThat(contacts.lateInterval()).isNull();
+    }
+
+    @Test
     void heartbeatsAreLateIfAllAre() {
         hear(HEARTBEAT, Words.HEARTBEAT, 5);
         hear(HEARTBEAT, Words.MIN.plusMillis(10), 1);

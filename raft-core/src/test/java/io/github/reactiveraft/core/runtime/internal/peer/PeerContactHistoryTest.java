@@ -31,6 +31,20 @@ class PeerContactHistoryTest implements NodeTime {
     }
 
     @Test
+    void failureIsForgottenOnceRequestsOnlyTimeOut() {
+        contact.asked(REQUEST);
+        contact.failed(new IllegalStateException("expired certificate"));
+
+        for (int i = 0; i < 4; i++) {
+            now = now.plus(timing.electionTimeoutMax());
+            contact.asked(REQUEST);
+        }
+
+        assertThat(contact.facts().silence()).isEqualTo(now);
+        assertThat(contact.facts().failure()).isNull();
+    }
+
+    @Test
     void requestThatWasCancelledAtOnceProvesNothing() {
         contact.cancelled(contact.asked(REQUEST));
         now = timing.electionTimeoutMax();
