@@ -290,7 +290,8 @@ class KnownLimitsTest {
                         "",
                         () -> check.run(
                                 ProblemCheck.OneFault.NO_OUTGOING_CONNECTIONS,
-                                two.machines().get(0)));
+                                two.machines().get(0),
+                                ProblemCheck.Sequel.REPAIR));
 
         assertMet(verdicts, KnownLimit.EITHER_END_OF_TWO);
     }

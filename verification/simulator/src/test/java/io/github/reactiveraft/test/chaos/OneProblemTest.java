@@ -17,6 +17,7 @@ import io.github.reactiveraft.core.storage.StorageSettings;
 import io.github.reactiveraft.test.HostCluster;
 import io.github.reactiveraft.test.chaos.serving.ProblemCheck;
 import io.github.reactiveraft.test.chaos.serving.ProblemCheck.OneFault;
+import io.github.reactiveraft.test.chaos.serving.ProblemCheck.Sequel;
 import io.github.reactiveraft.test.sim.Firewall;
 import io.github.reactiveraft.test.sim.SimCluster;
 import io.github.reactiveraft.test.sim.SimHosts;
@@ -91,10 +92,36 @@ class OneProblemTest {
     @ParameterizedTest
     @EnumSource
     void oneFaultOfANodeIsOneProblem(OneFault fault) {
+        runForEachMember(ofNodes(fault.name().length()), fault);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void oneFaultOfAHostIsOneProblem(OneFault fault) {
+        runForEachMember(ofHosts(fault.name().length()), fault);
+    }
+
+    /** Each member has the fault, and each sequel follows it once. */
+    private static void runForEachMember(ProblemCheck check, OneFault fault) {
+        Sequel[] sequels = Sequel.values();
+        for (int turn = 0; turn < sequels.length; turn++) {
+            expect(fault, check.run(fault, check.members().get(turn % 3), sequels[turn]));
+        }
+    }
+
+    @Test
+    void correctedClockIsNoLongerReported() {
+        for (ProblemCheck check : List.of(ofNodes(1), ofHosts(1))) {
+            check.members()
+                    .forEach(victim -> assertThat(check.runWrongClock(victim)).isNotEmpty());
+        }
+    }
+
+    private static ProblemCheck ofNodes(long seed) {
         SimCluster<String, String, String> cluster = SimCluster.of(
                 Echo::new,
                 spec -> spec.nodes(3)
-                        .seed(fault.name().length())
+                        .seed(seed)
                         .disks(StorageSettings.defaults().withSegmentBytes(1 << 16)));
         cluster.startAll();
         RaftClient<String, String, String> writer = cluster.client("writer", Duration.ofSeconds(5));
@@ -108,18 +135,15 @@ class OneProblemTest {
                         cluster.simulation().scheduler()),
                 Mono.defer(() -> writer.submit(LARGE)));
         cluster.advance(Duration.ofSeconds(5));
-
-        cluster.machines().forEach(victim -> expect(fault, check.run(fault, victim)));
+        return check;
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void oneFaultOfAHostIsOneProblem(OneFault fault) {
-        SimHosts cluster = hosts(fault.name().length()).simulator();
+    private static ProblemCheck ofHosts(long seed) {
+        SimHosts cluster = hosts(seed).simulator();
         List<RaftClient<String, String, String>> writers = ORDERS.groupNames().stream()
                 .map(name -> cluster.client("writer" + name.charAt(7)).group(name, new Echo()))
                 .toList();
-        ProblemCheck check = new ProblemCheck(
+        return new ProblemCheck(
                 cluster.simulation(),
                 cluster.network(),
                 cluster.hosts().subList(0, 3),
@@ -129,8 +153,6 @@ class OneProblemTest {
                 Flux.fromIterable(writers)
                         .flatMap(writer -> writer.submit(LARGE))
                         .then());
-
-        cluster.hosts().subList(0, 3).forEach(victim -> expect(fault, check.run(fault, victim)));
     }
 
     private static void expect(OneFault fault, Optional<Tree> found) {

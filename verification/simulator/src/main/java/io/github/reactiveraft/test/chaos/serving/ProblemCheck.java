@@ -35,8 +35,9 @@ import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
 
 /**
- * Checks the report that operators get: without a fault it has no problem, and with one fault it has one, which names
- * the member with the fault.
+ * Checks the report that operators get. Without a fault it has no problem, and with one fault it has one, which names
+ * the member with the fault. A problem ends with its cause, also if no command follows, and does not hide a later
+ * fault.
  *
  * @param members all must run, and have no fault but wrong clocks
  * @param reader the client that asks for the report
@@ -53,8 +54,13 @@ public record ProblemCheck(
     /** By then, every timeout that a fault causes has ended, and the elections are over. */
     private static final Duration NOTICED = Duration.ofSeconds(12);
 
-    /** A pause is worth a warning for some seconds after its end, and a snapshot is tried again after minutes. */
-    private static final Duration FORGOTTEN = Duration.ofMinutes(11);
+    /** A member needs some seconds to connect and to catch up, and an observation expires ten seconds later. */
+    private static final Duration FORGOTTEN = Duration.ofSeconds(20);
+
+    /** The longest probation is over by then, and so is whatever the faults before this check have left to do. */
+    private static final Duration SETTLED = Duration.ofMinutes(11);
+
+    private static final Duration CLOCK_ERROR = Duration.ofHours(5);
 
     private static final Duration ROUND = Duration.ofSeconds(1);
     private static final Duration ANSWERED = Duration.ofSeconds(30);
@@ -98,20 +104,36 @@ public record ProblemCheck(
                 .map(reports -> Problems.arrange(ClusterProblems.of(placement, catalog, reports)));
     }
 
+    /** What follows a fault once it is reported. */
+    public enum Sequel {
+        /** It is repaired, and the commands go on. */
+        REPAIR,
+        /** It is repaired, and no command follows. */
+        IDLE_REPAIR,
+        /** The member with the fault crashes. */
+        CRASH,
+        /** Another member crashes, which may end the majority, and later the member with the fault does. */
+        TWO_CRASHES
+    }
+
     /** With a random fault of a random member. */
     public void run() {
         RandomGenerator random = simulation.random("one fault");
-        requireNoProblem();
+        requireSettled();
         if (members.size() > 1) {
             run(
                     OneFault.values()[random.nextInt(OneFault.values().length)],
-                    members.get(random.nextInt(members.size())));
+                    members.get(random.nextInt(members.size())),
+                    Sequel.values()[random.nextInt(Sequel.values().length)]);
+        }
+        if (random.nextInt(4) == 0) {
+            runWrongClock(members.get(random.nextInt(members.size())));
         }
     }
 
-    /** Repairs the fault in the end, and returns the problem if it was noticed. */
-    public Optional<Tree> run(OneFault fault, SimMachine victim) {
-        simulation.note(victim.id() + " gets the one fault " + fault);
+    /** Repairs everything in the end, and returns the problem of the fault if it was noticed. */
+    public Optional<Tree> run(OneFault fault, SimMachine victim, Sequel sequel) {
+        simulation.note(victim.id() + " gets the one fault " + fault + ", followed by " + sequel);
         // A member that is cut off cannot tell that from the death of all others, so the real client asks the leader.
         network.firewall().block(reader, victim.id(), Firewall.Action.REJECT);
         Runnable repair = inject(fault, victim);
@@ -119,17 +141,83 @@ public record ProblemCheck(
         Optional<Tree> found;
         try {
             found = awaitOneProblem(fault, victim.id());
-        } finally {
+            if (sequel != Sequel.REPAIR) {
+                commands.dispose();
+            }
+            if (sequel == Sequel.TWO_CRASHES && members.size() > 2) {
+                members.get((members.indexOf(victim) + 1) % members.size()).kill(false);
+                simulation.advance(NOTICED);
+            }
+            if (sequel == Sequel.CRASH || sequel == Sequel.TWO_CRASHES) {
+                requireCrashIsReported(victim);
+            }
+        } catch (Finding finding) {
             commands.dispose();
+            throw finding;
+        } finally {
             repair.run();
             network.firewall().open();
+            members.stream().filter(member -> member.process().isEmpty()).forEach(SimMachine::start);
         }
-        requireNoProblem();
+        try {
+            await(FORGOTTEN, "A problem outlives the fault " + fault + " of " + victim.id(), ProblemCheck::isOver);
+        } finally {
+            commands.dispose();
+        }
+        requireSettled();
         if (found.filter(tree -> !victim.id().equals(tree.cause().member())).isPresent()) {
             throw Finding.wording("The fault of " + victim.id() + " is blamed on the other member")
                     .expectedAs(KnownLimit.EITHER_END_OF_TWO);
         }
         return found;
+    }
+
+    /** A probation is a consequence that is still true when the fault is over. */
+    private static boolean isOver(List<Tree> trees) {
+        return trees.stream().flatMap(Tree::all).allMatch(problem -> problem.code() == ProblemCode.ON_PROBATION);
+    }
+
+    private void requireCrashIsReported(SimMachine victim) {
+        victim.kill(false);
+        await(
+                NOTICED,
+                "The crash of " + victim.id() + " is hidden by its earlier fault",
+                trees -> trees.stream()
+                        .map(Tree::cause)
+                        .filter(cause -> victim.id().equals(cause.member()))
+                        .map(cause -> cause.code().isSilence())
+                        .reduce(Boolean::logicalAnd)
+                        .orElse(false));
+    }
+
+    /**
+     * Sets a wall clock forward during some commands, and back when they are over. The simulated clocks may be wrong
+     * anyway, so the report may still speak of that clock, but not of the same error. Returns what it had said.
+     */
+    public List<Problem> runWrongClock(SimMachine victim) {
+        simulation.note("The wall clock of " + victim.id() + " is wrong for a while");
+        SimProcess process = victim.process().orElseThrow();
+        Disposable commands = startLoad();
+        // The first command of a group sets the log's time by the leader's clock.
+        simulation.advance(ROUND.multipliedBy(2));
+        process.wallClockJump(CLOCK_ERROR);
+        simulation.advance(ROUND.multipliedBy(3));
+        commands.dispose();
+        simulation.advance(ROUND);
+        List<Problem> before = ofClock(victim.id());
+        process.wallClockJump(CLOCK_ERROR.negated());
+        simulation.advance(ROUND);
+        List<Problem> stale =
+                ofClock(victim.id()).stream().filter(before::contains).toList();
+        Finding.requireWording(stale.isEmpty(), () -> "A corrected clock stays reported: " + stale);
+        return before;
+    }
+
+    private List<Problem> ofClock(NodeId member) {
+        return ask().orElse(List.of()).stream()
+                .flatMap(Tree::all)
+                .filter(problem -> problem.code() == ProblemCode.CLOCK && member.equals(problem.member()))
+                .toList();
     }
 
     private Optional<Tree> awaitOneProblem(OneFault fault, NodeId victim) {
@@ -164,7 +252,7 @@ public record ProblemCheck(
             case STALLED_DISK -> process.stallFiles(true);
         }
         return switch (fault) {
-            case CRASH -> victim::start;
+            case CRASH -> () -> {};
             case PAUSE -> process::resume;
             case FULL_DISK -> () -> victim.fillDisks(false);
             case STALLED_DISK -> () -> process.stallFiles(false);
@@ -172,10 +260,10 @@ public record ProblemCheck(
         };
     }
 
-    private void requireNoProblem() {
+    private void requireSettled() {
         Disposable commands = startLoad();
         try {
-            await(FORGOTTEN, "A cluster without a fault has problems", List::isEmpty);
+            await(SETTLED, "A cluster without a fault has problems", List::isEmpty);
         } finally {
             commands.dispose();
         }
@@ -191,7 +279,9 @@ public record ProblemCheck(
     private List<Tree> await(Duration limit, String complaint, Predicate<List<Tree>> isRight) {
         Duration end = simulation.elapsed().plus(limit);
         while (true) {
-            Optional<List<Tree>> found = ask();
+            Optional<List<Tree>> found = ask().map(trees -> trees.stream()
+                    .filter(tree -> tree.cause().code() != ProblemCode.CLOCK && !isZoneWarning(tree))
+                    .toList());
             if (found.filter(isRight).isPresent()) {
                 return found.get();
             }
@@ -220,12 +310,7 @@ public record ProblemCheck(
 
     private Optional<List<Tree>> ask() {
         AtomicReference<@Nullable Optional<List<Tree>>> answer = new AtomicReference<>();
-        report.map(trees -> trees.stream()
-                        .filter(tree -> tree.cause().code() != ProblemCode.CLOCK && !isZoneWarning(tree))
-                        .toList())
-                .onErrorComplete(RaftException.class)
-                .singleOptional()
-                .subscribe(answer::set, simulation::fail);
+        report.onErrorComplete(RaftException.class).singleOptional().subscribe(answer::set, simulation::fail);
         simulation.runUntil(() -> answer.get() != null, ANSWERED);
         return Optional.ofNullable(answer.get()).flatMap(found -> found);
     }
