@@ -54,7 +54,8 @@
                             <excludes>
                                 <!-- Commands block their main thread and read the clock. -->
                                 <exclude>**/*Command.class</exclude>
-                                <!-- It waits for each group, on a thread that may block. -->
+                                <!-- They wait for each group, on a thread that may block. -->
+                                <exclude>**/GroupAttempt.class</exclude>
                                 <exclude>**/GroupsBackup.class</exclude>
                             </excludes>
                         </configuration>

@@ -32,7 +32,8 @@ public interface HostAdmin {
      * <p>If a host has no memory for a state {@link GroupSpec#withImportFrom from a backup}, the call deletes the group
      * with the files that the host has taken for it, and fails with {@link RaftException.Rejected}.
      *
-     * @return fails with {@link RaftException.Unavailable} and the reason after 30 s without progress
+     * @return fails with {@link RaftException.Unavailable} and the reason after 30 s without progress. It waits for as
+     *     long as a state from a backup is being loaded or copied
      */
     Mono<Void> createGroup(GroupSpec spec);
 

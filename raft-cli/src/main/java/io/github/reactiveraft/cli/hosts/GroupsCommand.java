@@ -261,7 +261,7 @@ public final class GroupsCommand extends ConnectedCommand {
                 throw new IllegalArgumentException(
                         "Missing required option: add --replicas, --hosts, --learners, --prefer or --prefer-zone");
             }
-            follow(hosts.admin().moveGroup(replicas.applyTo(hosts.spec(name))));
+            follow(hosts, hosts.admin().moveGroup(replicas.applyTo(hosts.spec(name))));
             return done(name, name + " is moved");
         }
     }

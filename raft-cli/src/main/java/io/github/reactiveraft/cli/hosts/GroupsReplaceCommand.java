@@ -59,10 +59,10 @@ final class GroupsReplaceCommand extends HostClusterCommand {
             if (imports.isImporting(group)
                     && (backup == null ? !imports.has(name) : imports.isSourceOf(group, backup))) {
                 tell("Waiting for the replacement that is under way");
-                hosts.admin().createGroup(group.spec().withImportFrom(null)).block();
+                awaitCopies(hosts, hosts.admin().createGroup(group.spec().withImportFrom(null)));
             } else {
                 prepare(imports, backup);
-                hosts.admin().unsafeReplaceGroup(name, imports.host()).block();
+                awaitCopies(hosts, hosts.admin().unsafeReplaceGroup(name, imports.host()));
             }
             return done(name, name + " is replaced, and has a new cluster id");
         } catch (IOException failed) {

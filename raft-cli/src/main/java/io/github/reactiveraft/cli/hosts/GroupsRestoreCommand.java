@@ -6,6 +6,7 @@ import io.github.reactiveraft.api.host.GroupStatus;
 import io.github.reactiveraft.api.host.HostAdmin;
 import io.github.reactiveraft.api.host.Placement;
 import io.github.reactiveraft.api.host.internal.CatalogCodecs;
+import io.github.reactiveraft.api.internal.FailureReason;
 import io.github.reactiveraft.api.session.Fields;
 import io.github.reactiveraft.api.session.LibraryFeature;
 import io.github.reactiveraft.cli.backup.BackupManifest;
@@ -29,7 +30,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import reactor.core.publisher.Mono;
 
 @Command(
         name = "restore",
@@ -88,19 +88,20 @@ final class GroupsRestoreCommand extends HostClusterCommand {
                             wanted.spec().name(), wanted.backups(), pause.isOn, progress("Reading")))
                     .toList();
             outlooks.forEach(this::tell);
+            List<String> restored = new ArrayList<>();
             for (Wanted wanted : all) {
-                restore(hosts, imports, wanted);
+                if (restoreUnlessChanged(hosts, imports, wanted)) {
+                    restored.add(wanted.spec().name());
+                }
             }
             // A group that is restored under another name is a copy.
             String main = Files.isDirectory(source) && newName == null
                     ? BackupManifest.read(source).mainGroup()
                     : null;
-            return main != null
-                            && !main.equals(Hosts.MAIN)
-                            && all.stream()
-                                    .anyMatch(wanted -> wanted.spec().name().equals(main))
+            int ofMain = main != null && !main.equals(Hosts.MAIN) && restored.contains(main)
                     ? makeMain(hosts, main)
                     : ExitCodes.DONE;
+            return restored.size() == all.size() ? ofMain : ExitCodes.REFUSED;
         } catch (IOException failed) {
             throw new UncheckedIOException("Cannot restore into " + directory + ": " + failed, failed);
         }
@@ -208,15 +209,44 @@ final class GroupsRestoreCommand extends HostClusterCommand {
     }
 
     private static void requireNoOtherGroup(Hosts hosts, ImportDirectory imports, Wanted wanted) throws IOException {
-        GroupSpec spec = wanted.spec();
-        for (GroupStatus group : hosts.groups(spec.name())) {
-            if (group.spec().shards() != spec.shards()
+        if (hasOtherGroup(hosts, imports, wanted)) {
+            throw refused(
+                    "The group " + wanted.spec().name()
+                            + " exists, so nothing was restored: name only other groups, use --as, or delete it if its data is no longer needed");
+        }
+    }
+
+    private static boolean hasOtherGroup(Hosts hosts, ImportDirectory imports, Wanted wanted) throws IOException {
+        for (GroupStatus group : hosts.groups(wanted.spec().name())) {
+            if (group.spec().shards() != wanted.spec().shards()
                     || !imports.isSourceOf(
                             group, wanted.backups().get(group.id().shard()))) {
-                throw refused(
-                        "The group " + spec.name()
-                                + " exists, so nothing was restored: name only other groups, use --as, or delete it if its data is no longer needed");
+                return true;
             }
+        }
+        return false;
+    }
+
+    /** A name that somebody else has created or deleted meanwhile must not keep the other groups from their restore. */
+    private boolean restoreUnlessChanged(Hosts before, ImportDirectory imports, Wanted wanted) throws IOException {
+        String name = wanted.spec().name();
+        try {
+            Hosts hosts = await(before.refreshed());
+            requireNoOtherGroup(hosts, imports, wanted);
+            restore(hosts, imports, wanted);
+            return true;
+        } catch (RaftException.Rejected refusal) {
+            if (hasOtherGroup(await(before.refreshed()), imports, wanted)) {
+                report(
+                        refusal,
+                        name + " is not restored, because another group has got its name meanwhile: use --as, or"
+                                + " delete that one if its data is no longer needed");
+            } else if (FailureReason.CONCURRENT_CHANGE.isReasonOf(refusal)) {
+                report(refusal, name + " is not restored, because it was deleted meanwhile");
+            } else {
+                throw refusal;
+            }
+            return false;
         }
     }
 
@@ -235,7 +265,7 @@ final class GroupsRestoreCommand extends HostClusterCommand {
                     progress("Restoring " + groups.get(shard)));
         }
         tell("Waiting until " + imports.host() + " has copied " + spec.name() + " to its replicas");
-        GroupImport creation = new GroupImport(hosts, imports, source, Mono::block);
+        GroupImport creation = new GroupImport(hosts, imports, source, call -> awaitCopies(hosts, call));
         creation.create(spec);
         creation.warning(spec).blockOptional().ifPresent(this::tell);
         done(spec.name(), spec.name() + " is restored");
@@ -244,7 +274,7 @@ final class GroupsRestoreCommand extends HostClusterCommand {
     /** For a group that exists, a creation only waits until it serves, and refuses another kind. */
     private void awaitEarlierRestore(Hosts hosts, ImportDirectory imports, Wanted wanted) throws IOException {
         String name = wanted.spec().name();
-        new GroupImport(hosts, imports, source, Mono::block).resume(wanted.spec());
+        new GroupImport(hosts, imports, source, call -> awaitCopies(hosts, call)).resume(wanted.spec());
         // Somebody may have deleted it since the first check, and an empty group must not pass for the backup.
         requireNoOtherGroup(await(hosts.refreshed()), imports, wanted);
         print(

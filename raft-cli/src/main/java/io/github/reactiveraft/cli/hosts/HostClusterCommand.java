@@ -1,6 +1,8 @@
 package io.github.reactiveraft.cli.hosts;
 
 import io.github.reactiveraft.api.host.Placement;
+import io.github.reactiveraft.api.host.internal.CopyWatch;
+import io.github.reactiveraft.api.session.SharedSchedulers;
 import io.github.reactiveraft.cli.connection.ConnectedCommand;
 import io.github.reactiveraft.cli.connection.Hosts;
 import io.github.reactiveraft.transport.rsocket.internal.PrintableText;
@@ -8,7 +10,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
 
 /** Changes a cluster of hosts. */
 abstract class HostClusterCommand extends ConnectedCommand {
@@ -31,13 +36,32 @@ abstract class HostClusterCommand extends ConnectedCommand {
     }
 
     /** Prints a line for each step of a change, and returns the last. */
-    final Placement follow(Flux<Placement> change) {
-        Placement last = null;
-        for (Placement now : change.distinctUntilChanged(Placement::toString).toIterable()) {
-            print(progressOf(now), PrintableText.of(now.toString()));
-            last = now;
+    final Placement follow(Hosts hosts, Flux<Placement> change) {
+        Disposable copies = tellCopies(hosts);
+        try {
+            Placement last = null;
+            for (Placement now :
+                    change.distinctUntilChanged(Placement::toString).toIterable()) {
+                print(progressOf(now), PrintableText.of(now.toString()));
+                last = now;
+            }
+            return Objects.requireNonNull(last);
+        } finally {
+            copies.dispose();
         }
-        return Objects.requireNonNull(last);
+    }
+
+    /** Blocks until a call has ended that may have to wait for copies of a state. */
+    final void awaitCopies(Hosts hosts, Mono<Void> call) {
+        Mono.using(() -> tellCopies(hosts), copies -> call, Disposable::dispose).block();
+    }
+
+    private Disposable tellCopies(Hosts hosts) {
+        return CopyWatch.of(hosts.members().admin(), SharedSchedulers.timers())
+                .advances()
+                .onBackpressureDrop()
+                .publishOn(Schedulers.boundedElastic())
+                .subscribe(copy -> tell(copy.sentence()));
     }
 
     private static Progress progressOf(Placement now) {

@@ -141,7 +141,7 @@ public final class HostsCommand extends ConnectedCommand {
             NodeId id = NodeId.of(parts[0]);
             String address = Address.parse(parts[1]).toString();
             tell("Adding " + id + ", which must run at " + address + " and be set to join");
-            Placement last = follow(hosts.admin().addHost(id, address));
+            Placement last = follow(hosts, hosts.admin().addHost(id, address));
             return done(
                     id.value(),
                     id + (last.isBalanced() ? " is added" : " is added, but not balanced yet: see 'raft hosts'"));
@@ -162,7 +162,7 @@ public final class HostsCommand extends ConnectedCommand {
     static final class DrainCommand extends OneHostCommand {
         @Override
         int run(Hosts hosts) {
-            follow(hosts.admin().drainHost(NodeId.of(host)));
+            follow(hosts, hosts.admin().drainHost(NodeId.of(host)));
             return done(host, host + " has no replicas. 'raft hosts remove " + host + "' removes it for good");
         }
     }

@@ -4,58 +4,49 @@ import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftException;
-import io.github.reactiveraft.api.RaftStatus;
 import io.github.reactiveraft.api.host.GroupSpec;
-import io.github.reactiveraft.api.host.GroupStatus;
 import io.github.reactiveraft.api.host.HostAdmin;
 import io.github.reactiveraft.api.host.HostClient;
 import io.github.reactiveraft.api.host.Placement;
 import io.github.reactiveraft.api.host.internal.CatalogCodecs;
-import io.github.reactiveraft.api.internal.FailureReason;
+import io.github.reactiveraft.api.host.internal.GroupsBackupRun;
+import io.github.reactiveraft.api.host.internal.GroupsSaver;
 import io.github.reactiveraft.api.session.MemberReport;
 import io.github.reactiveraft.api.session.SharedSchedulers;
-import io.github.reactiveraft.core.Backups;
 import io.github.reactiveraft.core.backup.Backup;
 import io.github.reactiveraft.core.backup.BackupProgress;
 import io.github.reactiveraft.core.backup.internal.file.BackupSchedule;
 import io.github.reactiveraft.core.storage.Disk;
-import io.github.reactiveraft.tables.ServiceMessage;
-import io.github.reactiveraft.tables.internal.client.ShardBackup;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.Callable;
 import java.util.function.Consumer;
-import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Saves groups into one new directory, with a manifest. The shards of a service are of one moment. It blocks. */
 public final class GroupsBackup {
-
-    private static final int ATTEMPTS = 3;
-    private static final ServiceMessage STATUS = ServiceMessage.of("{\"raft-status\":{}}");
 
     private final HostClient hosts;
     private final Path directory;
     private final boolean isLocalAllowed;
     private final Listener listener;
+    private final Map<String, GroupSpec> specs = new TreeMap<>();
     private final Map<String, String> checksums = new TreeMap<>();
     private final List<String> missing = new ArrayList<>();
     private final List<String> torn = new ArrayList<>();
     private final List<String> neverHeld = new ArrayList<>();
+    private boolean isListInDoubt;
 
     /** Hears how a backup goes. */
     public interface Listener {
@@ -119,31 +110,29 @@ public final class GroupsBackup {
      * @return why the backup is incomplete
      */
     public Optional<String> save(Placement now, List<String> names) {
-        List<GroupSpec> specs = now.groups().values().stream()
-                .map(GroupStatus::spec)
-                .filter(spec -> names.isEmpty() || names.contains(spec.name()))
-                .collect(Collectors.toMap(GroupSpec::name, spec -> spec, (first, later) -> first, TreeMap::new))
-                .values()
-                .stream()
-                .toList();
-        if (specs.isEmpty()) {
+        if (now.groups().values().stream()
+                .noneMatch(
+                        group -> names.isEmpty() || names.contains(group.spec().name()))) {
             throw new RaftException.Rejected(
                     "These hosts know no groups" + (names.isEmpty() ? "" : " " + names) + ", so nothing was saved",
                     null);
         }
-        missing.addAll(names);
-        specs.forEach(spec -> missing.remove(spec.name()));
         try {
             createEmptyDirectory();
-            for (GroupSpec spec : specs) {
-                save(spec);
-            }
+            GroupsBackupRun.Result result =
+                    await(GroupsBackupRun.of(hosts, now, names, this::save, SharedSchedulers.timers()));
+            result.deleted().forEach(name -> listener.onWarning(name + " was deleted, so the backup leaves it out"));
+            missing.addAll(result.unsaved());
+            isListInDoubt = names.isEmpty() && !isLocalAllowed && !result.isListConfirmed();
             if (checksums.isEmpty()) {
-                throw new RaftException.Rejected(defect().orElseThrow(), null);
+                throw new RaftException.Rejected(
+                        defect().orElse("The groups were deleted, so nothing was saved"), null);
             }
             new BackupManifest(
                             BackupManifest.FORMAT,
-                            specs.stream().map(BackupManifest.Group::of).toList(),
+                            specs.values().stream()
+                                    .map(BackupManifest.Group::of)
+                                    .toList(),
                             checksums,
                             now.mainGroup().map(main -> main.id().name()).orElse(null),
                             featureLevels())
@@ -161,11 +150,7 @@ public final class GroupsBackup {
 
     /** The member that has applied the most. */
     public static NodeId furthest(RaftClient<?, ?, ?> client) {
-        return await(client.admin().memberStatuses()).stream()
-                .flatMap(member -> member.status().stream())
-                .max(Comparator.comparingLong(RaftStatus::lastApplied))
-                .map(RaftStatus::node)
-                .orElseThrow(() -> new RaftException.Unavailable("No member tells its status: name one with --node"));
+        return GroupAttempt.furthest(client);
     }
 
     private Optional<String> defect() {
@@ -173,6 +158,10 @@ public final class GroupsBackup {
             return Optional.of(
                     "The backup lacks " + missing
                             + ": see 'raft groups --problems'. If a group cannot get a leader, --unsafe-local saves what one replica has");
+        }
+        if (isListInDoubt) {
+            return Optional.of("The catalog has no leader, so the backup may lack groups that the host which was asked"
+                    + " does not know: see 'raft hosts', and repeat the backup when the catalog has a leader");
         }
         return torn.isEmpty() ? Optional.empty() : Optional.of(notOfOneMoment(torn) + "repeat the backup");
     }
@@ -197,129 +186,75 @@ public final class GroupsBackup {
         }
     }
 
-    private void save(GroupSpec spec) throws IOException {
-        List<String> names = spec.groupNames();
-        List<Backup> together = spec.shards() > 1 ? saveTogether(spec) : List.of();
-        if (together.isEmpty() && spec.shards() > 1) {
+    private Mono<Saved> save(GroupSpec spec, Mono<Void> gone) {
+        return blocking(() -> new Saved(new GroupAttempt(hosts, spec, directory, listener).run(isLocalAllowed, gone)));
+    }
+
+    private static <T> Mono<T> blocking(Callable<T> work) {
+        return Mono.fromCallable(work)
+                .subscribeOn(Schedulers.boundedElastic())
+                .onErrorMap(
+                        IOException.class,
+                        failed -> new UncheckedIOException("Cannot write a backup: " + failed, failed));
+    }
+
+    /** Adds the result of an attempt to this backup, if it is kept. */
+    private final class Saved implements GroupsSaver.Attempt {
+        private final GroupAttempt attempt;
+
+        Saved(GroupAttempt attempt) {
+            this.attempt = attempt;
+        }
+
+        @Override
+        public Map<String, ClusterId> clusterIds() {
+            return attempt.clusterIds;
+        }
+
+        @Override
+        public boolean isWhole() {
+            return attempt.failures.isEmpty() && attempt.moment != GroupAttempt.Moment.TORN;
+        }
+
+        @Override
+        public boolean wasCutOff() {
+            return attempt.wasCutOff;
+        }
+
+        @Override
+        public Mono<Void> keep() {
+            return blocking(() -> add(attempt)).then();
+        }
+
+        @Override
+        public Mono<Void> discard() {
+            return blocking(attempt::deleteFiles).then();
+        }
+    }
+
+    private GroupAttempt add(GroupAttempt attempt) throws IOException {
+        String name = attempt.spec.name();
+        specs.put(name, attempt.spec);
+        if (attempt.moment != GroupAttempt.Moment.ONE) {
+            listener.onWarning(attempt.whyApart);
             Files.writeString(
-                    BackupManifest.warning(directory, spec.name()),
-                    "The shards of " + spec.name() + " were saved one after the other.\n");
+                    BackupManifest.warning(directory, name),
+                    "The shards of " + name + " were saved one after the other.\n");
         }
-        for (int shard = 0; shard < names.size(); shard++) {
-            String group = names.get(shard);
-            Optional<Backup> saved = together.isEmpty() ? saveAlone(group) : Optional.of(together.get(shard));
-            if (saved.isPresent()) {
-                listener.onSaved(saved.get());
-                checksums.put(group, saved.get().checksum());
-            } else {
-                missing.add(group);
-            }
+        if (attempt.moment == GroupAttempt.Moment.TORN) {
+            torn.add(name);
+        } else if (attempt.moment == GroupAttempt.Moment.NEVER_HELD) {
+            neverHeld.add(name);
         }
-    }
-
-    /** Leaves no file, and says why, unless it has saved all shards as of one moment. */
-    private List<Backup> saveTogether(GroupSpec spec) throws IOException {
-        List<String> names = spec.groupNames();
-        List<RaftClient<ServiceMessage, ServiceMessage, ServiceMessage>> clients = names.stream()
-                .map(name -> hosts.group(name, ServiceMessage.codecs()))
-                .toList();
-        try {
-            if (!isService(clients.get(0))) {
-                listener.onWarning(spec.name()
-                        + " is no service, so its shards are saved one after the other, and are not of one moment");
-                return List.of();
-            }
-            for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-                List<Backup> saved = attempt(names, clients, attempt == ATTEMPTS - 1);
-                if (!saved.isEmpty()) {
-                    return saved;
-                }
-            }
-            listener.onWarning(spec.name()
-                    + " could not be held: it may be migrating, or taking another backup or long snapshots");
-            torn.add(spec.name());
-        } catch (RaftException failure) {
-            listener.onWarning("The shards of " + spec.name()
-                    + " are saved one after the other, and are not of one moment: " + failure.getMessage());
-            (isUnsupported(failure) || isLocalAllowed ? neverHeld : torn).add(spec.name());
-        } finally {
-            Flux.fromIterable(clients).flatMap(RaftClient::close).blockLast();
-        }
-        return List.of();
-    }
-
-    /** Asked first, so that no command goes to another state machine that would accept its bytes. */
-    private static boolean isService(RaftClient<ServiceMessage, ServiceMessage, ServiceMessage> client) {
-        try {
-            return new JsonMapper()
-                    .readTree(await(client.read(STATUS)).json())
-                    .at("/result/schema")
-                    .isObject();
-        } catch (JacksonException foreign) {
-            return false;
-        } catch (RaftException.Rejected rejected) {
-            if (FailureReason.UNDECODABLE.isReasonOf(rejected) || FailureReason.QUERY_FAILED.isReasonOf(rejected)) {
-                return false;
-            }
-            throw rejected;
-        }
-    }
-
-    /** A cluster below feature level 2, or a caller without WRITE access, cannot do better. */
-    private static boolean isUnsupported(RaftException failure) {
-        return failure instanceof RaftException.Denied
-                || FailureReason.UNKNOWN_BUILT_IN.isReasonOf(failure)
-                || FailureReason.FEATURE_LEVEL_TOO_LOW.isReasonOf(failure);
-    }
-
-    private List<Backup> attempt(
-            List<String> names,
-            List<RaftClient<ServiceMessage, ServiceMessage, ServiceMessage>> clients,
-            boolean isLast)
-            throws IOException {
-        Map<Integer, Backup> saved = new ConcurrentSkipListMap<>();
-        IntFunction<Mono<Long>> save = shard -> {
-            Path file = BackupManifest.file(directory, names.get(shard));
-            return Backups.save(clients.get(shard).admin().takeBackup(), file, listener.progress(file))
-                    .doOnNext(backup -> saved.put(shard, backup))
-                    .map(Backup::index);
-        };
-        boolean isOfOneMoment = false;
-        try {
-            isOfOneMoment = await(ShardBackup.attempt(clients, save, isLast, SharedSchedulers.timers()));
-        } finally {
-            for (Backup backup : isOfOneMoment ? List.<Backup>of() : saved.values()) {
-                Files.delete(backup.file());
-            }
-        }
-        return isOfOneMoment ? List.copyOf(saved.values()) : List.of();
-    }
-
-    /** One group that fails must not leave all others without a backup. */
-    private Optional<Backup> saveAlone(String group) {
-        RaftClient<?, ?, ?> client = hosts.group(group, ServiceMessage.codecs());
-        try {
-            return Optional.of(take(client, BackupManifest.file(directory, group)));
-        } catch (RaftException.Denied | RaftException.Closed ofAllGroups) {
-            throw ofAllGroups;
-        } catch (RaftException failure) {
+        attempt.saved.forEach((group, backup) -> {
+            listener.onSaved(backup);
+            checksums.put(group, backup.checksum());
+        });
+        attempt.failures.forEach((group, failure) -> {
             listener.onFailure(group + " was not saved: " + failure.getMessage(), failure);
-            return Optional.empty();
-        } finally {
-            client.close().block();
-        }
-    }
-
-    private Backup take(RaftClient<?, ?, ?> client, Path file) {
-        try {
-            return await(Backups.save(client.admin().takeBackup(), file, listener.progress(file)));
-        } catch (RaftException.Unavailable noLeader) {
-            if (!isLocalAllowed) {
-                throw noLeader;
-            }
-            return await(
-                    Backups.save(client.admin().unsafeLocalBackup(furthest(client)), file, listener.progress(file)));
-        }
+            missing.add(group);
+        });
+        return attempt;
     }
 
     private static <T> T await(Mono<T> answer) {

@@ -16,6 +16,7 @@ import io.github.reactiveraft.api.session.UnfinishedChange;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.Function;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
@@ -42,23 +43,32 @@ final class GroupChanges {
                         : 0);
         Mono<Void> submitted = registered.then(submitSpec("create", spec)
                 .onErrorResume(RaftException.NewerVersion.class, held -> createPlain(spec, held)));
-        Mono<Void> serving = catalog.await(
-                spec.name(),
-                now -> count(existing(now, spec), group -> group.clusterId().isEmpty()));
         return spec.importHost().isPresent()
-                ? submitted.then(imported(spec, serving))
-                : Mono.firstWithSignal(submitted.then(serving), served(spec));
+                ? submitted.then(imported(spec))
+                : Mono.firstWithSignal(submitted.then(serving(spec, now -> existing(now, spec))), served(spec));
     }
 
-    /** Loading a large state is progress, although the placement stays the same. */
-    private Mono<Void> imported(GroupSpec spec, Mono<Void> serving) {
-        ImportWatch watch = new ImportWatch(catalog, timers, spec);
-        Mono<Void> loaded = serving.retryWhen(Retry.from(failures -> failures.map(Retry.RetrySignal::failure)
-                .concatMap(failure -> Mono.just(failure)
-                        .ofType(RaftException.Unavailable.class)
-                        .flatMap(stalled -> watch.isLoading().filter(isLoading -> isLoading))
-                        .switchIfEmpty(Mono.error(failure)))));
-        return Mono.firstWithSignal(loaded.then(Mono.<String>empty()), watch.refusal())
+    private Mono<Void> serving(GroupSpec spec, Function<Placement, Collection<GroupStatus>> awaited) {
+        return catalog.untilServing(
+                        spec.name(),
+                        now -> count(
+                                awaited.apply(now), group -> group.clusterId().isEmpty()))
+                .onErrorMap(UnfinishedChange::markEvenRefusal);
+    }
+
+    /** An empty group that has taken the name meanwhile must not pass for the imported one. */
+    private static Collection<GroupStatus> existingImports(Placement now, GroupSpec spec) {
+        Collection<GroupStatus> shards = existing(now, spec);
+        if (shards.stream().anyMatch(group -> group.spec().importHost().isEmpty())) {
+            throw deletedMeanwhile(spec);
+        }
+        return shards;
+    }
+
+    private Mono<Void> imported(GroupSpec spec) {
+        Mono<Void> serving = serving(spec, now -> existingImports(now, spec));
+        return Mono.firstWithSignal(
+                        serving.then(Mono.<String>empty()), new ImportWatch(catalog, timers, spec).refusal())
                 .flatMap(reason -> withdraw(spec, reason))
                 // After a refused import, nothing of the group is left.
                 .onErrorMap(
@@ -69,7 +79,7 @@ final class GroupChanges {
     /** Shards that serve may have acknowledged commands, so then the operator has to decide. */
     private Mono<Void> withdraw(GroupSpec spec, String reason) {
         return catalog.read(spec.name()).flatMap(now -> {
-            List<GroupStatus> shards = List.copyOf(existing(now, spec));
+            List<GroupStatus> shards = List.copyOf(existingImports(now, spec));
             long servingCount = count(shards, group -> group.clusterId().isPresent());
             if (servingCount == shards.size()) {
                 return Mono.empty();
@@ -165,12 +175,11 @@ final class GroupChanges {
                         null);
             }
             return catalog.submit("replace", old.id(), importHost)
-                    .then(catalog.await(
-                            old.spec().name(),
-                            now -> count(
-                                    existing(now, old.spec()),
-                                    each -> each.id().name().equals(group)
-                                            && each.clusterId().isEmpty())));
+                    .then(serving(
+                            old.spec(),
+                            now -> existing(now, old.spec()).stream()
+                                    .filter(each -> each.id().name().equals(group))
+                                    .toList()));
         });
     }
 
@@ -199,9 +208,13 @@ final class GroupChanges {
                 .filter(group -> group.spec().name().equals(spec.name()))
                 .toList();
         if (groups.size() != spec.shards()) {
-            throw FailureReason.CONCURRENT_CHANGE.attachTo(
-                    new RaftException.Rejected("The group " + spec.name() + " was deleted meanwhile", null));
+            throw deletedMeanwhile(spec);
         }
         return groups;
+    }
+
+    private static RaftException deletedMeanwhile(GroupSpec spec) {
+        return FailureReason.CONCURRENT_CHANGE.attachTo(
+                new RaftException.Rejected("The group " + spec.name() + " was deleted meanwhile", null));
     }
 }

@@ -12,8 +12,8 @@ import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
 
 /**
- * Learns from the hosts' reports how the import of a group goes, which the placement does not tell. Hosts that give no
- * report count as having nothing to say.
+ * Learns from the hosts' reports whether the import of a group is refused, which the placement does not tell. Hosts
+ * that give no report count as having nothing to say.
  */
 final class ImportWatch {
     /** Reports cost more than placements, and a small group serves before the first one is due. */
@@ -40,14 +40,6 @@ final class ImportWatch {
                         && groups.contains(problem.group()))
                 .map(Problem::sentence)
                 .next();
-    }
-
-    /** Whether a replica is still loading the state from its own snapshot. */
-    Mono<Boolean> isLoading() {
-        return reports()
-                .flatMapIterable(MemberReport::replicas)
-                .any(replica ->
-                        groups.contains(replica.group()) && replica.commitIndex() > 0 && replica.lastApplied() == 0);
     }
 
     private Flux<MemberReport> reports() {

@@ -64,6 +64,7 @@ final class HostChaosRun {
     private final Simulation simulation;
     private final HostOperator operator;
     private final HostOutages outages;
+    private final HostBackups backups;
 
     /** Two seeds in ten have 50 groups, and the others 3 to 15. */
     HostChaosRun(long seed, String reproduction) {
@@ -74,6 +75,7 @@ final class HostChaosRun {
         simulation = cluster.simulation();
         findings = new Findings(simulation);
         outages = new HostOutages(machines);
+        backups = new HostBackups(machines);
         operator = new HostOperator(machines, seed % 5 == 0 ? 50 : machines.random.nextInt(3, 16));
     }
 
@@ -125,6 +127,10 @@ final class HostChaosRun {
         nemesis.start(plan);
         machines.repeat(machines.random.nextLong(700, 3_000), operator::act);
         machines.repeat(machines.random.nextLong(1_500, 6_000), new HostMistakes(machines)::make);
+        // Backups take snapshots, so in most seeds the logs grow without them.
+        if (plan.seed() % 4 == 3) {
+            backups.start();
+        }
         simulation.advance(plan.duration());
         serveWhileFaultsStay(nemesis);
         nemesis.end();
@@ -243,7 +249,9 @@ final class HostChaosRun {
     private Stream<String> unsettled() {
         return Stream.concat(
                 members().stream().flatMap(host -> unsettled(host).stream().map(what -> host.id() + " " + what)),
-                operator.isDone() && machines.reserved.isEmpty() ? Stream.empty() : Stream.of("the operator waits"));
+                operator.isDone() && backups.isDone() && machines.reserved.isEmpty()
+                        ? Stream.empty()
+                        : Stream.of("the operator waits"));
     }
 
     private Optional<String> unsettled(SimHost host) {

@@ -105,7 +105,10 @@ class HostChaosTest {
             faults.addAll(run.machines.cluster.faults().counts());
         }
 
-        assertThat(happened).contains(HostOperator.Action.values()).contains(HostMistakes.Kind.values());
+        assertThat(happened)
+                .contains(HostOperator.Action.values())
+                .contains(HostMistakes.Kind.values())
+                .contains(HostBackups.Event.values());
         assertThat(EnumSet.range(Fault.LOSS, Fault.MISDIRECTED_READ)).allMatch(fault -> faults.count(fault) > 0);
     }
 }

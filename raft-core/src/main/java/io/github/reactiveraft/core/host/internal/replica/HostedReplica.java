@@ -32,6 +32,7 @@ import io.github.reactiveraft.core.runtime.internal.leadership.Succession;
 import io.github.reactiveraft.core.runtime.internal.node.GroupControl;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -62,6 +63,7 @@ public final class HostedReplica implements LocalReplica, GroupHost {
     private final HostLevels levels;
     private final HeapAccount heap;
     private final ImportLoad imported;
+    private final CopyMeter copies;
     private final AtomicInteger backgroundTicks = new AtomicInteger();
 
     private volatile boolean isApplying;
@@ -91,6 +93,7 @@ public final class HostedReplica implements LocalReplica, GroupHost {
         this.kind = entry.spec().kind();
         this.loop = loop;
         this.appliedAt = loop.nanos() - timing.diskStall().toNanos();
+        this.copies = new CopyMeter(loop::nanos, timing.diskStall().multipliedBy(3));
         this.budgets = budgets;
         this.shared = shared;
         this.levels = levels;
@@ -186,7 +189,7 @@ public final class HostedReplica implements LocalReplica, GroupHost {
 
     @Override
     public Flux<ByteBuffer> admitState(Flux<ByteBuffer> chunks, long byteCount) {
-        return imported.admit(chunks, byteCount);
+        return imported.admit(copies.loading(chunks, byteCount), byteCount);
     }
 
     @Override
@@ -204,12 +207,7 @@ public final class HostedReplica implements LocalReplica, GroupHost {
         } else if (status.leader().filter(shared.oneWay()::cannotCall).isPresent()) {
             problem = "it cannot connect to its leader " + status.leader().orElseThrow()
                     + ": check the firewall and that host's address";
-        } else if (control()
-                        .context()
-                        .threads()
-                        .delay()
-                        .compareTo(control().context().timing().diskStall())
-                > 0) {
+        } else if (isMachineBehind()) {
             problem =
                     "its state machine is blocked or far behind: look at the threads raft-state in a thread dump, and transfer the leadership if it leads";
         }
@@ -227,6 +225,12 @@ public final class HostedReplica implements LocalReplica, GroupHost {
                 leads ? status.term() : 0,
                 isReady ? HostReport.State.READY : unready,
                 problem.isEmpty() && leads ? moveRefusal : problem);
+    }
+
+    /** Commands wait while a large state is loaded. The planner would give up a new replica for that problem. */
+    private boolean isMachineBehind() {
+        GroupContext context = control().context();
+        return context.threads().delay().compareTo(context.timing().diskStall()) > 0 && !copies.hasLoadedLately();
     }
 
     /** Tells what is wrong with the replica that its node cannot know. */
@@ -355,7 +359,17 @@ public final class HostedReplica implements LocalReplica, GroupHost {
 
     @Override
     public <T> Mono<T> admitFetch(Mono<T> fetch) {
-        return budgets.admitFetch(fetch, loop);
+        return budgets.admitFetch(copies.receiving(fetch), loop);
+    }
+
+    @Override
+    public void onFetched(long doneBytes, long totalBytes) {
+        copies.onReceived(doneBytes, totalBytes);
+    }
+
+    @Override
+    public Map<String, Long> figures() {
+        return copies.figures();
     }
 
     @Override

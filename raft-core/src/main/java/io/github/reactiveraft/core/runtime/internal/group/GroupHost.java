@@ -7,6 +7,8 @@ import io.github.reactiveraft.core.runtime.internal.leadership.LeaderPolicy;
 import io.github.reactiveraft.core.runtime.internal.leadership.Succession;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import reactor.core.publisher.Flux;
@@ -91,6 +93,14 @@ public interface GroupHost {
     /** Subscribes to the fetch of a snapshot on the group's loop, when the host has room for one more. */
     default <T> Mono<T> admitFetch(Mono<T> fetch) {
         return fetch;
+    }
+
+    /** The admitted fetch has stored so much of its snapshot; on the group's loop. */
+    default void onFetched(long doneBytes, long totalBytes) {}
+
+    /** What the host adds to the figures in this replica's report. */
+    default Map<String, Long> figures() {
+        return Collections.emptyMap();
     }
 
     /** The chunks of a snapshot of this size that is being restored. A host may hold them back for lack of memory. */

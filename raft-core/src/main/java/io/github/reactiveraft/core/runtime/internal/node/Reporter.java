@@ -171,6 +171,7 @@ public final class Reporter {
         RaftStatus status = publisher.status();
         NodeProblems problems = diagnosis.problems();
         SortedMap<String, Long> figures = told.orElseGet(TreeMap::new);
+        figures.putAll(group.host().figures());
         int inForce = replica.commandVersion();
         int level = LibraryFeature.levelInUse(replica.cluster() != null, inForce, replica::allowedVersion);
         // What even level 0 allows is the application's own version.

@@ -118,7 +118,10 @@ public final class SnapshotFetcher {
         return chunks(fetch, receiver.offset())
                 .concatMap(
                         chunk -> storage.onIo(() -> write(fetch, receiver, chunk))
-                                .publishOn(group.loop()),
+                                .publishOn(group.loop())
+                                .doOnNext(hasSkipped -> group.host()
+                                        .onFetched(
+                                                chunk.offset() + chunk.bytes().length(), fetch.byteCount())),
                         ahead)
                 .takeUntil(hasSkipped -> hasSkipped);
     }
