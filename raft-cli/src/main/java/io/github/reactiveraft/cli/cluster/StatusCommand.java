@@ -70,7 +70,7 @@ public final class StatusCommand extends ConnectedCommand {
 
     @Override
     protected int run() {
-        return check(this::show, hosts -> HostsCommand.show(this, hosts, isWide));
+        return check(this::show, hosts -> HostsCommand.show(this, hosts, isWide, true));
     }
 
     private int show(RaftClient<?, ?, ?> client, Optional<ClusterReport> ofHosts) {

@@ -62,6 +62,18 @@ public record Upgrade(
     }
 
     public static Upgrade of(ClusterReport report) {
+        return of(report, report.groups().stream().anyMatch(ClusterReport.Group::awaitsSwitch));
+    }
+
+    /**
+     * For a reader who has not asked about upgrades. A group switches only when a command needs that, so a member that
+     * is down may hold a switch back although no upgrade is under way. This leaves such members out.
+     */
+    public static Upgrade atAGlance(ClusterReport report) {
+        return of(report, false);
+    }
+
+    private static Upgrade of(ClusterReport report, boolean namesSilent) {
         SortedMap<String, List<String>> releases = report.members().stream()
                 .collect(Collectors.groupingBy(
                         member -> Objects.requireNonNullElse(member.release(), SILENT),
@@ -86,7 +98,7 @@ public record Upgrade(
         return new Upgrade(
                 releases,
                 level,
-                holders(report),
+                holders(report, namesSilent),
                 verdict(isFinal || level >= LATEST_LEVEL, isKnown),
                 library,
                 verdict(isFinal, isKnown && isTold),
@@ -119,11 +131,11 @@ public record Upgrade(
         return switchesOf(group).anyMatch(one -> one.type() != ApplicationSwitch.COMMAND_VERSION);
     }
 
-    private static List<String> holders(ClusterReport report) {
+    private static List<String> holders(ClusterReport report, boolean namesSilent) {
         Set<String> holders = new LinkedHashSet<>();
         for (ClusterReport.Member member : report.members()) {
             String release = member.release();
-            if (release == null && report.groups().stream().anyMatch(ClusterReport.Group::awaitsSwitch)) {
+            if (release == null && namesSilent) {
                 holders.add(member.name() + " does not answer");
             } else if (release != null && member.maxLevel() < LATEST_LEVEL) {
                 boolean isSet = member.maxLevel() >= 0

@@ -42,7 +42,7 @@ public final class HostsCommand extends ConnectedCommand {
             int groups,
             boolean balanced,
             boolean balancingPaused,
-            List<String> problems,
+            List<?> problems,
             @Nullable String clusterId,
             List<ListedProblem> problemDetails) {}
 
@@ -82,10 +82,13 @@ public final class HostsCommand extends ConnectedCommand {
 
     @Override
     protected int run() {
-        return orSeedErrors(() -> withAllGroups(hosts -> show(this, hosts, isWide)));
+        return orSeedErrors(() -> withAllGroups(hosts -> show(this, hosts, isWide, false)));
     }
 
-    public static int show(ConnectedCommand command, Hosts hosts, boolean isWide) {
+    /**
+     * Prints the hosts. For {@code raft status}, the JSON has objects in {@code problems}, as it has with a main group.
+     */
+    public static int show(ConnectedCommand command, Hosts hosts, boolean isWide, boolean isStatus) {
         Placement now = hosts.placement();
         List<Row> rows = now.hosts().values().stream().map(Row::of).toList();
         TextTable table = new TextTable("HOST", "ADDRESS", "ZONE", "STATE", "CATALOG", "REPLICAS", "LEADERS", "KINDS");
@@ -117,7 +120,7 @@ public final class HostsCommand extends ConnectedCommand {
                                 now.groups().size(),
                                 now.isBalanced(),
                                 now.isBalancingPaused(),
-                                problems,
+                                isStatus ? report.problems() : problems,
                                 hosts.clusterId(),
                                 report.problems()),
                 withClusterId(text.toString(), hosts.clusterId()));

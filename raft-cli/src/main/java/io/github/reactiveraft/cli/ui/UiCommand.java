@@ -122,7 +122,7 @@ public final class UiCommand extends ConnectedCommand {
                         report,
                         report.members().isEmpty()
                                 ? List.of()
-                                : Upgrade.of(report).sentences()))
+                                : Upgrade.atAGlance(report).sentences()))
                 .onErrorResume(
                         RaftException.class,
                         failure -> Mono.just(Map.of("message", String.valueOf(failure.getMessage()))))
