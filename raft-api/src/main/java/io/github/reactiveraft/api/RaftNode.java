@@ -1,5 +1,6 @@
 package io.github.reactiveraft.api;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import reactor.core.Disposable;
@@ -177,6 +178,15 @@ public interface RaftNode<C, Q, R> extends RaftClient<C, Q, R> {
      */
     default Optional<NodeMetrics> measure(NodeMetrics.Listener listener) {
         return Optional.empty();
+    }
+
+    /**
+     * The problems that this node knows of; the worst first. This method never blocks, and sends no requests, so it
+     * lacks the warnings that {@code raft diagnose} draws from the state machine's figures and from the free disk
+     * space.
+     */
+    default List<ReportedProblem> reportedProblems() {
+        return List.of();
     }
 
     /**

@@ -6,6 +6,7 @@ import io.github.reactiveraft.api.ForwardingStateMachine;
 import io.github.reactiveraft.tables.Command;
 import io.github.reactiveraft.tables.Service;
 import io.github.reactiveraft.tables.ServiceClient;
+import io.github.reactiveraft.tables.ServiceMessage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -31,13 +32,13 @@ class EraseCommandTest extends HostFixture {
             .command(Say.class, (say, tx) -> say.text())
             .build();
 
-    /** Looks like a service whose failed work is discarded just after a snapshot. */
-    private static final class Discarding extends ForwardingStateMachine<String, String, String> {
+    /** A service whose failed work is discarded just after a snapshot. */
+    private final class Discarding extends ForwardingStateMachine<ServiceMessage, ServiceMessage, ServiceMessage> {
 
         private volatile long failedCount = 1;
 
         Discarding() {
-            super(new Echo());
+            super(parrot.machine());
         }
 
         @Override

@@ -4,6 +4,7 @@ import io.github.reactiveraft.api.HeapBudget;
 import io.github.reactiveraft.api.LeaderExecution;
 import io.github.reactiveraft.api.internal.DataCheck;
 import io.github.reactiveraft.api.internal.RoomCheck;
+import io.github.reactiveraft.api.internal.ServiceMarker;
 import io.github.reactiveraft.tables.internal.store.StoredState;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -13,7 +14,7 @@ import java.util.function.Supplier;
 
 /** A leader's execution whose handlers read a frozen database. A failure of that is never logged as an outcome. */
 record RocksDbExecution(LeaderExecution execution, StoredState<?, ?> state, Supplier<DatabaseReader> freeze)
-        implements LeaderExecution, RoomCheck, DataCheck {
+        implements LeaderExecution, ServiceMarker, RoomCheck, DataCheck {
 
     @Override
     public int commandVersion() {

@@ -70,6 +70,7 @@ public final class RaftEndpoint {
         Map<String, Object> answer = new LinkedHashMap<>(names);
         answer.put("balanced", now.isBalanced());
         answer.put("problems", now.problems());
+        answer.put("zoneAdvice", now.zoneAdvice());
         answer.put(
                 "hosts", now.hosts().values().stream().map(RaftEndpoint::host).toList());
         answer.put(

@@ -85,7 +85,7 @@ class HostZonesTest {
 
         hosts.restart("h1", server -> server.zone("d"));
 
-        assertThat(inSeconds(20).problems())
+        assertThat(inSeconds(20).zoneAdvice())
                 .anyMatch(problem -> problem.contains("prefers the zone a, which has no host"));
     }
 
@@ -112,6 +112,7 @@ class HostZonesTest {
         assertThat(leaders(now)).containsExactlyInAnyOrder("h1", "h2");
         assertThat(now.groups().values()).map(GroupStatus::spec).containsOnly(A.ledBy("h1", "h2"));
         assertThat(now.problems()).isEmpty();
+        assertThat(now.zoneAdvice()).isEmpty();
     }
 
     @Test
@@ -134,7 +135,7 @@ class HostZonesTest {
         inSeconds(10);
         assertThat(leaders(balanced())).containsOnly("h4");
 
-        assertThat(after(admin().drainHost(NodeId.of("h4"))).problems())
+        assertThat(after(admin().drainHost(NodeId.of("h4"))).zoneAdvice())
                 .isNotEmpty()
                 .allMatch(problem -> problem.contains("would not survive the loss of the zone"));
     }
@@ -159,7 +160,8 @@ class HostZonesTest {
         Placement now = after(admin().createGroup(A.ledBy("h1", "h2", "h3")));
 
         assertThat(zonesOfVoters(now)).containsOnly("aab");
-        assertThat(now.problems())
+        assertThat(now.problems()).isEmpty();
+        assertThat(now.zoneAdvice())
                 .hasSize(3)
                 .anyMatch(problem -> problem.startsWith("Group a.0of2 would not survive the loss of the zone a"))
                 .anyMatch(problem -> problem.startsWith("The catalog would not survive"));
@@ -173,7 +175,7 @@ class HostZonesTest {
 
         Placement held = after(admin().createGroup(A.ledBy("h1", "h2")));
 
-        assertThat(held.problems()).hasSize(2).allMatch(problem -> problem.contains("zone a"));
+        assertThat(held.zoneAdvice()).hasSize(2).allMatch(problem -> problem.contains("zone a"));
         assertThatThrownBy(() -> after(admin().moveGroup(A.ledFromZone("a"))))
                 .isInstanceOf(RaftException.NewerVersion.class)
                 .hasMessageContaining("A preferred zone needs release 0.6");

@@ -35,15 +35,20 @@ public interface Placement {
     /** Whether {@link HostAdmin#pauseBalancing} is in force. */
     boolean isBalancingPaused();
 
-    /**
-     * The problems of all hosts, and then those of all groups. A cluster of hosts adds a warning for each group that
-     * would not survive the loss of one of its zones, which does not affect {@link #isBalanced}.
-     */
+    /** The problems of all hosts, and then those of all groups. It is empty for a cluster that is as its specs ask. */
     default List<String> problems() {
         return Stream.concat(
                         hosts().values().stream().map(HostStatus::problem),
                         groups().values().stream().map(GroupStatus::problem))
                 .flatMap(Optional::stream)
                 .toList();
+    }
+
+    /**
+     * Names each group, and the catalog, that would not survive the loss of a zone, and each group that prefers a zone
+     * without a host. That may be as intended, so it affects neither {@link #problems} nor {@link #isBalanced}.
+     */
+    default List<String> zoneAdvice() {
+        return List.of();
     }
 }

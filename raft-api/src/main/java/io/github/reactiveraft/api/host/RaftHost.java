@@ -4,6 +4,8 @@ import io.github.reactiveraft.api.Health;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftNode;
+import io.github.reactiveraft.api.ReportedProblem;
+import java.util.List;
 import java.util.Optional;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -47,6 +49,15 @@ public interface RaftHost extends HostClient {
      * <p>Once the host is ready, a failed replica does not make it unready, because the other groups still serve.
      */
     Health health();
+
+    /**
+     * The problems of this host and its replicas, and those that the other hosts have told it; the worst first. This
+     * method never blocks, and sends no requests, so it lacks the warnings that {@code raft diagnose} draws from the
+     * figures of state machines and from the free disk space.
+     */
+    default List<ReportedProblem> reportedProblems() {
+        return List.of();
+    }
 
     /**
      * Completes when the host was closed; fails with {@link RaftException.Fatal} if its replica of the catalog had to

@@ -7,6 +7,7 @@ import io.github.reactiveraft.api.Diagnosis;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.Role;
+import io.github.reactiveraft.api.internal.compat.UnmarkedServices;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -78,7 +79,8 @@ public record MemberReport(
             Diagnosis diagnosis,
             List<String> failingTasks,
             SortedMap<String, Long> figures,
-            List<Problem> problems) {
+            List<Problem> problems,
+            boolean runsService) {
 
         /** Whether it is ready, and so has a recent state, and has told all of its figures. */
         public boolean isCurrent() {
@@ -137,7 +139,8 @@ public record MemberReport(
                         one.failingTasks().stream().map(Fields::escape).toList(),
                         one.figures().entrySet().stream()
                                 .map(figure -> escape(figure.getKey()) + "=" + figure.getValue())
-                                .toList()));
+                                .toList(),
+                        one.runsService()));
             }
             member.problems().forEach(problem -> lines.add(problem.encode()));
             lines.add(Fields.line(
@@ -162,19 +165,7 @@ public record MemberReport(
             if (type.equals(Problem.LINE)) {
                 problems.add(Problem.decode(in));
             } else if (type.equals("replica")) {
-                replicas.add(new Replica(
-                        unescape(in.text()),
-                        Role.valueOf(in.text()),
-                        in.number(),
-                        in.number(),
-                        in.number(),
-                        (int) in.number(),
-                        (int) in.number(),
-                        (int) in.number(),
-                        new Diagnosis(Diagnosis.Cause.valueOf(in.text()), List.copyOf(in.hosts()), unescape(in.text())),
-                        List.copyOf(in.set(Fields::unescape)),
-                        figures(in),
-                        List.copyOf(problems)));
+                replicas.add(replica(in, List.copyOf(problems)));
                 problems.clear();
             } else if (type.equals("member")) {
                 reports.add(new MemberReport(
@@ -193,8 +184,25 @@ public record MemberReport(
         return reports;
     }
 
-    private static SortedMap<String, Long> figures(Fields in) {
+    private static Replica replica(Fields in, List<Problem> problems) {
         SortedMap<String, Long> figures = new TreeMap<>();
+        return new Replica(
+                unescape(in.text()),
+                Role.valueOf(in.text()),
+                in.number(),
+                in.number(),
+                in.number(),
+                (int) in.number(),
+                (int) in.number(),
+                (int) in.number(),
+                new Diagnosis(Diagnosis.Cause.valueOf(in.text()), List.copyOf(in.hosts()), unescape(in.text())),
+                List.copyOf(in.set(Fields::unescape)),
+                readFigures(in, figures),
+                problems,
+                in.hasMore() ? in.flag() : UnmarkedServices.isService(figures));
+    }
+
+    private static SortedMap<String, Long> readFigures(Fields in, SortedMap<String, Long> figures) {
         for (String pair : in.<String>set(text -> text)) {
             Fields figure = new Fields(pair.replace('=', ' '));
             figures.put(unescape(figure.text()), figure.number());

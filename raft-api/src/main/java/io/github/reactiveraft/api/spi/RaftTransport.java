@@ -1,6 +1,8 @@
 package io.github.reactiveraft.api.spi;
 
 import io.github.reactiveraft.api.NodeId;
+import java.security.cert.X509Certificate;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -105,6 +107,14 @@ public interface RaftTransport {
      */
     default Optional<String> problem() {
         return Optional.empty();
+    }
+
+    /**
+     * The certificates with which this node identifies itself at present, so that its report can warn before one of
+     * them expires. The default returns none. It is called on any thread, and must not block.
+     */
+    default List<X509Certificate> certificates() {
+        return List.of();
     }
 
     /**

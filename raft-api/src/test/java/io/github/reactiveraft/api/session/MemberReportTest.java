@@ -53,6 +53,17 @@ class MemberReportTest {
                 .containsExactly(new MemberReport(NODE, "0.5", 1, 2, 3, List.of(), List.of(), hasCodes));
     }
 
+    @ParameterizedTest
+    @CsvSource({"'', true", "' true', true", "' false', false"})
+    void figuresShowAServiceOnlyIfTheMemberDoesNotSayWhetherItRunsOne(String end, boolean runsService) {
+        String line = "replica a LEADER 1 1 1 1 1 1 HEALTHY  fine  bytes+timers=0,failed=0" + end;
+
+        List<MemberReport> reports = MemberReport.decode(line + "\nmember n1 0.6 1 2 3");
+
+        assertThat(reports.get(0).replicas()).singleElement().returns(runsService, MemberReport.Replica::runsService);
+        assertThat(MemberReport.decode(MemberReport.encode(reports))).isEqualTo(reports);
+    }
+
     @Test
     void onlyASourceGivesReports() {
         List<MemberReport> reports = List.of(MemberReport.ofOlderRelease(NODE));
@@ -65,6 +76,6 @@ class MemberReportTest {
     private static MemberReport.Replica replica(Role role, Diagnosis.Cause cause, Problem... problems) {
         Diagnosis diagnosis = new Diagnosis(cause, List.of(), "a sentence");
         return new MemberReport.Replica(
-                "main", role, 1, 1, 1, 1, 1, 1, diagnosis, List.of(), new TreeMap<>(), List.of(problems));
+                "main", role, 1, 1, 1, 1, 1, 1, diagnosis, List.of(), new TreeMap<>(), List.of(problems), false);
     }
 }

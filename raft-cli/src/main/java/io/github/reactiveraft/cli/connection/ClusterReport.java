@@ -77,7 +77,8 @@ public record ClusterReport(
             long diskBytes,
             long lag,
             List<Replica> replicas,
-            SortedMap<String, Long> figures) {
+            SortedMap<String, Long> figures,
+            boolean runsService) {
 
         /** The figures whose names begin with this word, by the rest of their names. */
         public SortedMap<String, Long> figuresOf(String word) {
@@ -85,10 +86,6 @@ public record ClusterReport(
             figures.subMap(word + " ", word + "!")
                     .forEach((name, value) -> some.put(name.substring(word.length() + 1), value));
             return some;
-        }
-
-        public boolean runsService() {
-            return figures.containsKey("failed") && figures.containsKey("bytes timers");
         }
     }
 
@@ -224,7 +221,8 @@ public record ClusterReport(
                 most(told.values(), MemberReport.Replica::diskBytes),
                 most(replicas, Replica::lag),
                 replicas,
-                figures);
+                figures,
+                told.values().stream().anyMatch(MemberReport.Replica::runsService));
     }
 
     private static Member member(HostStatus host, @Nullable MemberReport report, List<Group> groups) {

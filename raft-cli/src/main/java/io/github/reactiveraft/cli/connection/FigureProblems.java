@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 /** Finds the warnings in the numbers that members report. */
 final class FigureProblems {
 
-    private static final Duration SLOW_HANDLER_AGE = Duration.ofMinutes(5);
+    private static final Duration SLOW_HANDLER_AGE = Duration.ofSeconds(10);
 
     private FigureProblems() {}
 
@@ -53,7 +53,8 @@ final class FigureProblems {
                     ProblemCode.STATE_LARGE,
                     " has a state of " + ClusterReport.size(stateBytes)
                             + ", and its members pause to encode it: keep it"
-                            + " below 4 MiB, or see 'Move to a service' in docs/operate/rows.md");
+                            + " below 4 MiB, or see 'Move to a service' in docs/operate/rows.md. 'raft snapshot"
+                            + option + "' measures it again");
         }
         if (group.runsService() && group.figures().containsKey("paused")) {
             add.accept(
@@ -69,16 +70,17 @@ final class FigureProblems {
                                     .map(event -> ". " + event)
                                     .collect(Collectors.joining()));
         }
-        if (SharedSchedulers.timers().now(TimeUnit.MILLISECONDS)
-                        - group.figures().getOrDefault("slow-at", 0L)
-                < SLOW_HANDLER_AGE.toMillis()) {
-            group.figuresOf("slow")
-                    .forEach((handler, millis) -> add.accept(
-                            ProblemCode.SLOW_HANDLER,
-                            " has a slow handler, which delays all commands: the " + handler
-                                    + " has lately taken more than " + millis
-                                    + " ms. Do less in one command, and call other systems from a consumer"));
-        }
+        long sinceStart = SharedSchedulers.timers().now(TimeUnit.MILLISECONDS)
+                - group.figures().getOrDefault("slow-at", 0L);
+        group.figuresOf("slow").forEach((handler, millis) -> {
+            if (group.runsService() && sinceStart - millis < SLOW_HANDLER_AGE.toMillis()) {
+                add.accept(
+                        ProblemCode.SLOW_HANDLER,
+                        " has a slow handler, which delays all commands: the " + handler
+                                + " has lately taken more than " + millis
+                                + " ms. Do less in one command, and call other systems from a consumer");
+            }
+        });
         return found.stream();
     }
 }

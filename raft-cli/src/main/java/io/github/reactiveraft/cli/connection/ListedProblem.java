@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param text the cause, and the next step
  * @param warning whether it is only worth a look, and so fails no command
- * @param full whether it warns of a quota that is used up. Only {@code diagnose} fails for that, because the restarts
- *     that raise a quota wait for {@code status}
+ * @param full whether it warns of a quota or a memory budget that is used up. Only {@code diagnose} fails for that,
+ *     because the restarts that raise them wait for {@code status}
  * @param severity the worst of its own and those of its consequences
  */
 public record ListedProblem(
@@ -58,7 +58,7 @@ public record ListedProblem(
                 cause.member(),
                 cause.text(),
                 tree.severity() == Severity.WARNING,
-                cause.code() == ProblemCode.QUOTA_FULL,
+                cause.code() == ProblemCode.QUOTA_FULL || cause.code() == ProblemCode.HEAP_FULL,
                 cause.code(),
                 tree.severity(),
                 tree.consequences().stream().map(one -> Line.of(one, hasHosts)).toList());

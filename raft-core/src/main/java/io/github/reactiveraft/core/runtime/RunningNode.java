@@ -15,9 +15,11 @@ import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.api.RaftStatus;
 import io.github.reactiveraft.api.ReadMode;
+import io.github.reactiveraft.api.ReportedProblem;
 import io.github.reactiveraft.api.RoleChange;
 import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.api.WatchPosition;
+import io.github.reactiveraft.api.host.internal.ReportedCause;
 import io.github.reactiveraft.api.model.Recovered;
 import io.github.reactiveraft.api.session.CloseHooks;
 import io.github.reactiveraft.api.session.CommandWindow;
@@ -36,9 +38,11 @@ import io.github.reactiveraft.core.runtime.internal.member.MembershipRequests;
 import io.github.reactiveraft.core.runtime.internal.node.GroupControl;
 import io.github.reactiveraft.core.runtime.internal.node.NodeHost;
 import io.github.reactiveraft.core.runtime.internal.node.NodeRuntime;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.reactivestreams.Publisher;
 import org.slf4j.LoggerFactory;
 import reactor.core.Disposable;
@@ -219,6 +223,13 @@ public final class RunningNode<C, Q, R> implements RaftNode<C, Q, R> {
     @Override
     public Health health() {
         return runtime.health();
+    }
+
+    @Override
+    public List<ReportedProblem> reportedProblems() {
+        return ReportedCause.among(Stream.concat(
+                        control().diagnosis().problems().all().stream(), control().reporter().ofProcess().stream())
+                .toList());
     }
 
     @Override

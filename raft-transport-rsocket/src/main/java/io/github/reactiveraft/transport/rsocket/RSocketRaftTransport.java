@@ -21,7 +21,9 @@ import io.github.reactiveraft.transport.rsocket.internal.server.TransportSetting
 import io.github.reactiveraft.transport.rsocket.internal.tls.ConnectionAuthorizer;
 import io.github.reactiveraft.transport.rsocket.internal.tls.SecuritySettings;
 import io.github.reactiveraft.transport.rsocket.internal.wire.WireFormat;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -155,6 +157,11 @@ public final class RSocketRaftTransport implements HostTransport {
     @Override
     public Optional<String> problem() {
         return security().reloadFailure().map(why -> "keeps its former certificate and CAs. " + why);
+    }
+
+    @Override
+    public List<X509Certificate> certificates() {
+        return security().ownCertificates();
     }
 
     /** Customizes accepted connections; applied after the settings of this transport. */

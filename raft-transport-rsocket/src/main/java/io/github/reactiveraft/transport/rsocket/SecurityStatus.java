@@ -58,6 +58,10 @@ public final class SecurityStatus {
                 .orElse(0);
     }
 
+    List<X509Certificate> ownCertificates() {
+        return material().map(one -> one.own().certificates()).orElse(List.of());
+    }
+
     private Optional<KeyMaterial> material() {
         return connectionAuthorizer.get().flatMap(one -> one.watch().loaded());
     }

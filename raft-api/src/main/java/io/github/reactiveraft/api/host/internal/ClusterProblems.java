@@ -7,6 +7,7 @@ import io.github.reactiveraft.api.host.GroupStatus;
 import io.github.reactiveraft.api.host.HostAdmin;
 import io.github.reactiveraft.api.host.HostStatus;
 import io.github.reactiveraft.api.host.Placement;
+import io.github.reactiveraft.api.host.internal.compat.OlderSeverities;
 import io.github.reactiveraft.api.session.MemberReport;
 import io.github.reactiveraft.api.session.Problem;
 import io.github.reactiveraft.api.session.Problem.Severity;
@@ -41,6 +42,9 @@ public final class ClusterProblems {
             ProblemCode.DATA_OUTDATED,
             ProblemCode.OTHER_CLUSTER,
             ProblemCode.DIFFERENT_MEMBERS);
+
+    /** Each replica of a host may report these, but they are about its process. */
+    private static final Set<ProblemCode> OF_PROCESS = Set.of(ProblemCode.STALLED_LATELY, ProblemCode.HEAP_FULL);
 
     private final Placement placement;
     private final Map<NodeId, MemberReport> reports;
@@ -88,6 +92,7 @@ public final class ClusterProblems {
                 // The figures say more about that.
                 .filter(problem -> problem.code() != ProblemCode.QUOTA_FULL)
                 .map(this::withListedGroup)
+                .map(OlderSeverities::corrected)
                 .toList();
         Set<NodeId> named = told.stream()
                 .filter(problem -> problem.code().isObstacle())
@@ -116,11 +121,11 @@ public final class ClusterProblems {
             if (problem.code() != ProblemCode.UNREACHABLE || !hasReport(problem.member())) {
                 all.add(problem);
             } else if (!isConnectionNamed) {
-                all.add(
-                        problem.as(
-                                ProblemCode.ONE_WAY,
-                                problem.member()
-                                        + " runs, but does not answer the member that was asked: check the network between them"));
+                all.add(problem.as(
+                        ProblemCode.ONE_WAY,
+                        problem.member() + " runs, but does not answer "
+                                + Objects.toString(problem.subject().reporter(), "another member")
+                                + ": check the network between them"));
             }
         }
         for (HostStatus host : placement.hosts().values()) {
@@ -192,7 +197,7 @@ public final class ClusterProblems {
         String group = Optional.ofNullable(problem.group())
                 .filter(name ->
                         !(hasHosts && name.equals(HostAdmin.CATALOG_GROUP) && OF_IDENTITY.contains(problem.code())))
-                .filter(name -> !(hasHosts && problem.code() == ProblemCode.STALLED_LATELY))
+                .filter(name -> !(hasHosts && OF_PROCESS.contains(problem.code())))
                 .map(this::nameOf)
                 .orElse(null);
         return problem.with(

@@ -6,11 +6,13 @@ import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftNode;
+import io.github.reactiveraft.api.ReportedProblem;
 import io.github.reactiveraft.api.host.GroupId;
 import io.github.reactiveraft.api.host.LocalReplica;
 import io.github.reactiveraft.api.host.Placement;
 import io.github.reactiveraft.api.host.RaftHost;
 import io.github.reactiveraft.api.session.UserCodeGuard;
+import java.util.List;
 import java.util.Optional;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -72,6 +74,11 @@ public final class NodeAsHost extends SingleGroupClient implements RaftHost {
     @Override
     public Health health() {
         return node.health();
+    }
+
+    @Override
+    public List<ReportedProblem> reportedProblems() {
+        return node.reportedProblems();
     }
 
     @Override

@@ -14,6 +14,7 @@ import io.github.reactiveraft.api.host.Placement;
 import io.github.reactiveraft.api.host.internal.compat.PlainSpecs;
 import io.github.reactiveraft.api.session.Fields;
 import io.github.reactiveraft.api.session.Problem;
+import io.github.reactiveraft.api.session.ProblemCode;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -22,7 +23,6 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * A placement, and its form as text. Readers ignore the lines and trailing fields of later releases.
@@ -82,13 +82,13 @@ public record PlacementReport(
         return Optional.ofNullable(groups.get(mainName));
     }
 
-    /** Warnings are no problem of a {@link GroupStatus}, because that fails commands and raises alerts. */
     @Override
-    public List<String> problems() {
-        Stream<String> warnings = found.stream()
-                .filter(problem -> problem.severity() == Problem.Severity.WARNING)
-                .map(Problem::sentence);
-        return Stream.concat(Placement.super.problems().stream(), warnings).toList();
+    public List<String> zoneAdvice() {
+        return found.stream()
+                .filter(one -> one.code() == ProblemCode.ZONE_MAJORITY || one.code() == ProblemCode.ZONE_MISSING)
+                .filter(one -> one.severity() == Problem.Severity.WARNING)
+                .map(Problem::sentence)
+                .toList();
     }
 
     static SortedSet<NodeId> requiredVoters(GroupStatus group) {

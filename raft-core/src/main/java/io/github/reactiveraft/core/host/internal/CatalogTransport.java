@@ -16,6 +16,8 @@ import io.github.reactiveraft.api.spi.RaftPeer;
 import io.github.reactiveraft.api.spi.RaftTransport;
 import io.github.reactiveraft.api.spi.RequestHandler;
 import io.github.reactiveraft.core.host.internal.catalog.AdoptedGroup;
+import java.security.cert.X509Certificate;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -120,6 +122,11 @@ public final class CatalogTransport implements RaftTransport {
     @Override
     public Optional<String> problem() {
         return shared.problem();
+    }
+
+    @Override
+    public List<X509Certificate> certificates() {
+        return shared.certificates();
     }
 
     @Override

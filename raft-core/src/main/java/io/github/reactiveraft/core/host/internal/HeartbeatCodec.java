@@ -4,8 +4,10 @@ import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.PeerMessage;
+import io.github.reactiveraft.api.session.ProblemCode;
 import io.github.reactiveraft.core.host.internal.plan.HeapReport;
 import io.github.reactiveraft.core.host.internal.plan.HostReport;
+import io.github.reactiveraft.core.host.internal.plan.HostReport.Fault;
 import io.github.reactiveraft.core.host.internal.plan.LeaderPlanner;
 import io.github.reactiveraft.core.host.internal.replica.HostLevels;
 import io.github.reactiveraft.core.host.internal.replica.IdleBeat;
@@ -13,9 +15,12 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The messages between two hosts in each heartbeat interval; see {@code docs/internals/hosts.md}. */
@@ -79,10 +84,10 @@ final class HeartbeatCodec {
                     .forEach((group, replica) -> codec.putGroup(group)
                             .put(replica.leaderTerm())
                             .put(STATES.indexOf(replica.state()))
-                            .put(replica.problem()));
-            codec.put(report.problem());
+                            .put(replica.problem().map(Fault::text).orElse("")));
+            codec.put(report.problem().map(Fault::text).orElse(""));
             if (reply.maxLevel() != HostLevels.UNTOLD) {
-                codec.put(reply.maxLevel()).putHeap(reply.heap());
+                codec.put(reply.maxLevel()).putHeapAndCodes(reply.heap(), report);
             }
         }
         return Bytes.copyOf(codec.out.flip());
@@ -107,19 +112,39 @@ final class HeartbeatCodec {
         if (in.number() == 0) {
             return new Reply(answers, reportNumber, null, HeapReport.NONE, HostLevels.UNTOLD);
         }
-        HostReport report = new HostReport(in.number(), in.number() != 0, in.number() != 0, replicas(in), in.text());
+        HostReport report = new HostReport(in.number(), in.number() != 0, in.number() != 0, replicas(in), in.fault());
         int maxLevel = in.bytes.hasRemaining() ? in.atMost(Integer.MAX_VALUE) : HostLevels.UNTOLD;
-        return new Reply(answers, reportNumber, report, heap(in), maxLevel);
+        HeapReport heap = heap(in);
+        return new Reply(
+                answers, reportNumber, in.bytes.hasRemaining() ? withCodes(report, in) : report, heap, maxLevel);
     }
 
-    private void putHeap(HeapReport heap) {
-        if (!heap.states().isEmpty()) {
+    private void putHeapAndCodes(HeapReport heap, HostReport report) {
+        List<Fault> faults = Stream.concat(
+                        report.replicas().values().stream().flatMap(replica -> replica.problem().stream()),
+                        report.problem().stream())
+                .toList();
+        if (!heap.states().isEmpty() || !faults.isEmpty()) {
             put(heap.budgetBytes()).put(heap.otherBytes()).put(heap.states().size());
             heap.states()
                     .forEach((group, state) -> putGroup(group)
                             .put(state.bytes())
                             .put((state.isOnDisk() ? 1 : 0) | (state.leads() ? 2 : 0)));
         }
+        faults.forEach(fault -> put(fault.code().name()));
+    }
+
+    private static HostReport withCodes(HostReport report, Input in) {
+        UnaryOperator<Fault> coded = fault -> new Fault(ProblemCode.named(in.text()), fault.text());
+        SortedMap<Long, HostReport.Replica> replicas = new TreeMap<>(report.replicas());
+        replicas.replaceAll((group, replica) -> new HostReport.Replica(
+                replica.leaderTerm(), replica.state(), replica.problem().map(coded)));
+        return new HostReport(
+                report.catalogVersion(),
+                report.isSettled(),
+                report.canWrite(),
+                replicas,
+                report.problem().map(coded));
     }
 
     private static HeapReport heap(Input in) {
@@ -140,7 +165,7 @@ final class HeartbeatCodec {
         SortedMap<Long, HostReport.Replica> replicas = new TreeMap<>();
 
         for (long left = in.number(); left > 0; left--) {
-            replicas.put(in.group(), new HostReport.Replica(in.number(), in.oneOf(STATES), in.text()));
+            replicas.put(in.group(), new HostReport.Replica(in.number(), in.oneOf(STATES), in.fault()));
         }
         return replicas;
     }
@@ -219,6 +244,11 @@ final class HeartbeatCodec {
             ByteBuffer text = bytes.slice().limit(length);
             bytes.position(bytes.position() + length);
             return length == 0 ? "" : StandardCharsets.UTF_8.decode(text).toString();
+        }
+
+        /** Its code follows at the end of the message, if the sender tells codes. */
+        Optional<Fault> fault() {
+            return Fault.of(ProblemCode.OTHER, text());
         }
 
         <T> List<T> list(Supplier<T> element) {

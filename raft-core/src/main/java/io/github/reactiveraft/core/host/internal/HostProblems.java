@@ -36,6 +36,23 @@ record HostProblems(
         return found;
     }
 
+    /** Its own, and those that it has heard of. Whether a group has a leader or is moving follows from the view. */
+    List<Problem> all(ClusterView view) {
+        Stream<Problem> ofReplicas = replicas.allRouted().stream()
+                .flatMap(replica -> replica.control().diagnosis().problems().all().stream())
+                .filter(problem -> !problem.code().isSilence()
+                        && !problem.code().isLackOfLeader()
+                        && problem.code() != ProblemCode.NOT_ADDED
+                        && problem.code() != ProblemCode.REMOVED);
+        return Stream.of(
+                        catalog.control().reporter().ofProcess().stream(),
+                        catalog.control().diagnosis().problems().all().stream(),
+                        ofReplicas,
+                        Placements.problems(view, parts.self()).stream())
+                .flatMap(some -> some)
+                .toList();
+    }
+
     Health health(ClusterView view) {
         NodeProblems ofCatalog = catalog.control().diagnosis().problems();
         Health alone = ofCatalog.health();
@@ -58,7 +75,7 @@ record HostProblems(
                 .flatMap(node -> node.all().stream())
                 .map(problem -> counted.contains(problem.code()) ? problem : problem.withProbes(Readiness.READY, true))
                 .forEach(all::add);
-        Placements.problems(view).stream()
+        Placements.problems(view, parts.self()).stream()
                 .filter(problem -> !parts.self().equals(problem.member()))
                 .forEach(all::add);
         List<Problem> sorted =

@@ -7,12 +7,14 @@ import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftNode;
+import io.github.reactiveraft.api.ReportedProblem;
 import io.github.reactiveraft.api.Role;
 import io.github.reactiveraft.api.host.HostAdmin;
 import io.github.reactiveraft.api.host.LocalReplica;
 import io.github.reactiveraft.api.host.Placement;
 import io.github.reactiveraft.api.host.RaftHost;
 import io.github.reactiveraft.api.host.internal.CatalogClient;
+import io.github.reactiveraft.api.host.internal.ReportedCause;
 import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.api.model.RaftResponse;
 import io.github.reactiveraft.api.model.RaftResponse.Refused;
@@ -39,6 +41,7 @@ import io.github.reactiveraft.core.runtime.internal.leadership.Succession;
 import io.github.reactiveraft.core.runtime.internal.loop.RaftLoop;
 import io.github.reactiveraft.core.storage.internal.journal.HostJournal;
 import java.io.UncheckedIOException;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import reactor.core.Disposable;
@@ -235,6 +238,7 @@ public final class HostRuntime implements RaftHost {
                                 heartbeats.reports(),
                                 succession.avoidedForLong(),
                                 parts.levels().limitsPreferences()),
+                        id(),
                         name)
                 .encode();
     }
@@ -312,6 +316,7 @@ public final class HostRuntime implements RaftHost {
                         known.reports(),
                         succession.avoidedForLong(),
                         known.limitsPreferences()),
+                id(),
                 "");
     }
 
@@ -332,6 +337,11 @@ public final class HostRuntime implements RaftHost {
     @Override
     public Health health() {
         return problems.health(view);
+    }
+
+    @Override
+    public List<ReportedProblem> reportedProblems() {
+        return ReportedCause.among(problems.all(view));
     }
 
     @Override

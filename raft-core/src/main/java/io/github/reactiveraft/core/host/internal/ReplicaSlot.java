@@ -3,8 +3,10 @@ package io.github.reactiveraft.core.host.internal;
 import io.github.reactiveraft.api.ClusterIdentity;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.host.GroupId;
+import io.github.reactiveraft.api.session.ProblemCode;
 import io.github.reactiveraft.core.host.internal.catalog.Catalog;
 import io.github.reactiveraft.core.host.internal.catalog.CatalogGroup;
+import io.github.reactiveraft.core.host.internal.plan.HostReport;
 import io.github.reactiveraft.core.host.internal.replica.HostedReplica;
 import io.github.reactiveraft.core.protocol.RaftView;
 import org.jspecify.annotations.Nullable;
@@ -70,6 +72,17 @@ final class ReplicaSlot {
             return Goal.STOP;
         }
         return isCurrent && view != null && !group.isHeldBy(self) && !mayBeNeeded(view, group) ? Goal.DELETE : Goal.RUN;
+    }
+
+    HostReport.Replica report() {
+        if (replica != null) {
+            return replica.report();
+        }
+        ProblemCode code = hasStopped ? ProblemCode.STOPPED : ProblemCode.START_FAILED;
+        return new HostReport.Replica(
+                0,
+                HostReport.State.STOPPED,
+                HostReport.Fault.of(ProblemCode.IMPORT_REFUSED, refusal).or(() -> HostReport.Fault.of(code, problem)));
     }
 
     void refuse(String reason) {

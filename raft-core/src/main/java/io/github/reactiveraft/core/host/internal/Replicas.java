@@ -9,11 +9,13 @@ import io.github.reactiveraft.api.session.ProblemCode;
 import io.github.reactiveraft.core.host.internal.catalog.Catalog;
 import io.github.reactiveraft.core.host.internal.catalog.CatalogGroup;
 import io.github.reactiveraft.core.host.internal.plan.HostReport;
+import io.github.reactiveraft.core.host.internal.plan.HostReport.Fault;
 import io.github.reactiveraft.core.host.internal.plan.Placements;
 import io.github.reactiveraft.core.host.internal.replica.HostBudgets;
 import io.github.reactiveraft.core.host.internal.replica.HostHeaps;
 import io.github.reactiveraft.core.host.internal.replica.HostedReplica;
 import io.github.reactiveraft.core.host.internal.replica.SerialScheduler;
+import io.github.reactiveraft.core.runtime.internal.group.HeapAccount;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -313,31 +315,36 @@ final class Replicas {
 
     HostReport report(boolean isSettled, StorageHealth catalogDisk) {
         imports.hostIsSettled(isSettled);
-        boolean canWrite = catalogDisk.isWritable()
-                && running.all().stream()
-                        .allMatch(replica -> replica.idle().isIdle()
-                                || replica.node().status().storage().isWritable());
+        Optional<Fault> ofDisk = Stream.concat(
+                        Stream.of(catalogDisk),
+                        running.all().stream()
+                                .filter(replica -> !replica.idle().isIdle())
+                                .map(replica -> replica.node().status().storage()))
+                .filter(disk -> !disk.isWritable())
+                .findFirst()
+                .map(disk -> Fault.ofDisk(
+                        "Host " + parts.self() + " gets no replicas while its disk is full or has stalled. Now ",
+                        disk));
         SortedMap<Long, HostReport.Replica> reports = new TreeMap<>();
         List<GroupId> unknown = new ArrayList<>();
+        List<Problem> ofSlots = new ArrayList<>();
         for (ReplicaSlot slot : slots.values()) {
             if (slot.replica == null && isCurrent && !catalog.hasHad(slot.id)) {
                 unknown.add(slot.id);
             } else {
-                reports.put(
-                        slot.id.number(),
-                        slot.replica == null
-                                ? new HostReport.Replica(0, HostReport.State.STOPPED, slot.problem)
-                                : slot.replica.report());
+                HostReport.Replica report = slot.report();
+                reports.put(slot.id.number(), report);
+                report.problem().flatMap(fault -> unknownToNode(slot, fault)).ifPresent(ofSlots::add);
             }
         }
         List<Problem> ofHost = ofHost(unknown);
-        problems = Stream.concat(ofHost.stream(), ofSlots().stream()).toList();
+        problems = Stream.concat(ofHost.stream(), ofSlots.stream()).toList();
         return new HostReport(
                 isCurrent ? catalog.version() : 0,
                 isSettled && isCurrent && !isClosing,
-                canWrite,
+                ofDisk.isEmpty(),
                 reports,
-                ofHost.isEmpty() ? "" : ofHost.get(0).sentence());
+                ofDisk.or(() -> ofHost.stream().findFirst().map(first -> new Fault(first.code(), first.sentence()))));
     }
 
     private List<Problem> ofHost(List<GroupId> unknown) {
@@ -353,12 +360,12 @@ final class Replicas {
                                     + ". They are left as they are: check that the host has the right directory, or move them out of it and restart the host"));
         }
         if (heaps.isFull()) {
-            found.add(
-                    parts.problem(
-                            ProblemCode.HEAP_FULL,
-                            null,
-                            host
-                                    + " refuses writes that need more room, because the rows of its groups fill its heap: raise -Xmx, set store=rocksdb, add hosts, or remove rows"));
+            found.add(parts.problem(
+                    ProblemCode.HEAP_FULL,
+                    null,
+                    host
+                            + " refuses commands that add data, because its groups have filled its memory budget: remove data, add hosts, "
+                            + HeapAccount.REMEDY));
         }
         if (parts.settings().members().size() == 1 && catalog.hosts().size() > 1) {
             found.add(
@@ -374,22 +381,18 @@ final class Replicas {
         return found;
     }
 
-    private List<Problem> ofSlots() {
-        List<Problem> found = new ArrayList<>();
-        for (ReplicaSlot slot : slots.values()) {
-            if (slot.replica != null) {
-                slot.replica.tellProblems((code, text) -> found.add(parts.problem(code, slot.id.name(), text)));
-            } else if (!slot.refusal.isEmpty()) {
-                found.add(parts.problem(ProblemCode.IMPORT_REFUSED, slot.id.name(), slot.refusal));
-            } else if (!slot.problem.isEmpty()) {
-                found.add(parts.problem(
-                        slot.hasStopped ? ProblemCode.STOPPED : ProblemCode.START_FAILED,
+    private Optional<Problem> unknownToNode(ReplicaSlot slot, Fault fault) {
+        return switch (fault.code()) {
+            case PROCESS_STALLED, MOVE_REFUSED, IMPORT_REFUSED ->
+                Optional.of(parts.problem(fault.code(), slot.id.name(), fault.text()));
+            case STOPPED, START_FAILED ->
+                Optional.of(parts.problem(
+                        fault.code(),
                         slot.id.name(),
-                        Placements.ofReplica(catalog.group(slot.id), parts.self(), slot.problem)
+                        Placements.ofReplica(catalog.group(slot.id), parts.self(), fault.text())
                                 + ". This is about one replica, not the whole host: see docs/operate/hosts.md"));
-            }
-        }
-        return found;
+            default -> Optional.empty();
+        };
     }
 
     /** Completes when all replicas have ended. */

@@ -14,6 +14,7 @@ import io.github.reactiveraft.core.host.internal.plan.ReplicaPlanner;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -61,8 +62,10 @@ final class CatalogFixture {
                     .forEach(number -> replicas.put(
                             number,
                             new HostReport.Replica(
-                                    host.equals(leaders.get(number)) ? 1 : 0, HostReport.State.READY, "")));
-            reports.put(host, new HostReport(catalog.version(), true, true, replicas, ""));
+                                    host.equals(leaders.get(number)) ? 1 : 0,
+                                    HostReport.State.READY,
+                                    Optional.empty())));
+            reports.put(host, new HostReport(catalog.version(), true, true, replicas, Optional.empty()));
         }
         reports.keySet().removeAll(down);
         return new ClusterView(

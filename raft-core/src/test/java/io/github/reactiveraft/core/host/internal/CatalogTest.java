@@ -78,8 +78,8 @@ class CatalogTest {
         GroupSpec full = A.withReplicasUpTo(3).withLearners("h3").ledBy("h1");
         GroupId id = create(full);
 
-        Placement placement = Placements.of(fixture.view(), "");
-        String text = Placements.of(fixture.view(), "").encode();
+        Placement placement = Placements.of(fixture.view(), NodeId.of("h1"), "");
+        String text = Placements.of(fixture.view(), NodeId.of("h1"), "").encode();
 
         assertThat(text).contains("group " + id + " a:k:1:3:: ").endsWith(" a:k:1:3:::h3:h1:up-to h3");
         assertThat(PlacementReport.decode(text)).isEqualTo(placement);

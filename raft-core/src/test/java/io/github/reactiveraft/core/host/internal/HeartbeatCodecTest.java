@@ -6,13 +6,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.model.Bytes;
+import io.github.reactiveraft.api.session.ProblemCode;
 import io.github.reactiveraft.core.host.internal.plan.HeapReport;
 import io.github.reactiveraft.core.host.internal.plan.HostReport;
+import io.github.reactiveraft.core.host.internal.plan.HostReport.Fault;
 import io.github.reactiveraft.core.host.internal.plan.LeaderPlanner;
 import io.github.reactiveraft.core.host.internal.replica.IdleBeat;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -42,8 +45,8 @@ class HeartbeatCodecTest {
                 3,
                 true,
                 false,
-                new TreeMap<>(Map.of(-4L, new HostReport.Replica(2, HostReport.State.READY, "Grüße"))),
-                "why");
+                new TreeMap<>(Map.of(-4L, new HostReport.Replica(2, HostReport.State.READY, uncoded("Grüße")))),
+                uncoded("why"));
         HeartbeatCodec.Reply reply =
                 new HeartbeatCodec.Reply(List.of(IdleBeat.Answer.values()), 8, report, HeapReport.NONE, 0);
         Bytes bytes = HeartbeatCodec.encode(reply);
@@ -71,14 +74,14 @@ class HeartbeatCodecTest {
     @Test
     void replyKeepsItsBytes() {
         Map<Long, HostReport.Replica> replicas = Map.of(
-                10L, new HostReport.Replica(0, HostReport.State.STOPPED, "ü"),
-                11L, new HostReport.Replica(0, HostReport.State.RUNNING, ""),
-                12L, new HostReport.Replica(7, HostReport.State.READY, ""),
-                14L, new HostReport.Replica(0, HostReport.State.EMPTY, ""));
+                10L, new HostReport.Replica(0, HostReport.State.STOPPED, uncoded("ü")),
+                11L, new HostReport.Replica(0, HostReport.State.RUNNING, uncoded("")),
+                12L, new HostReport.Replica(7, HostReport.State.READY, uncoded("")),
+                14L, new HostReport.Replica(0, HostReport.State.EMPTY, uncoded("")));
         HeartbeatCodec.Reply reply = new HeartbeatCodec.Reply(
                 List.of(IdleBeat.Answer.SAME, IdleBeat.Answer.DIFFERENT, IdleBeat.Answer.ABSENT),
                 8,
-                new HostReport(9, true, false, new TreeMap<>(replicas), "why"),
+                new HostReport(9, true, false, new TreeMap<>(replicas), uncoded("why")),
                 HeapReport.NONE,
                 0);
         Bytes golden = hex("03 000102 08 01", "09 01 00", "04 0a000002c3bc 01000100 01070200 02000300", "03776879");
@@ -107,6 +110,25 @@ class HeartbeatCodecTest {
 
         assertThat(HeartbeatCodec.encode(reply)).isEqualTo(golden);
         assertThat(HeartbeatCodec.reply(golden)).isEqualTo(reply);
+    }
+
+    @Test
+    void codesComeLastSoThatOlderHostsIgnoreThem() {
+        Map<Long, HostReport.Replica> replicas = Map.of(
+                1L, new HostReport.Replica(0, HostReport.State.READY, Optional.empty()),
+                2L, new HostReport.Replica(0, HostReport.State.STOPPED, Fault.of(ProblemCode.TLS, "a")));
+        HostReport report = new HostReport(9, true, true, new TreeMap<>(replicas), Fault.of(ProblemCode.CLOCK, "b"));
+        HeartbeatCodec.Reply reply = new HeartbeatCodec.Reply(List.of(), 8, report, HeapReport.NONE, 4);
+        String withoutCodes = "00 08 01 09 01 01 02 01000200 0100000161 0162 04";
+        Bytes golden = hex(withoutCodes, "00 00 00", "03544c53 05434c4f434b");
+
+        assertThat(HeartbeatCodec.encode(reply)).isEqualTo(golden);
+        assertThat(HeartbeatCodec.reply(golden)).isEqualTo(reply);
+        assertThat(HeartbeatCodec.reply(hex(withoutCodes)).report()).returns(uncoded("b"), HostReport::problem);
+    }
+
+    private static Optional<Fault> uncoded(String text) {
+        return Fault.of(ProblemCode.OTHER, text);
     }
 
     private static Bytes hex(String... parts) {

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 class PlannersTest {
     private static void assertEven(CatalogFixture fixture, String name) {
-        List<HostStatus> hosts = Placements.of(fixture.view(), name).hosts().values().stream()
+        List<HostStatus> hosts = Placements.of(fixture.view(), NodeId.of("h1"), name).hosts().values().stream()
                 .filter(host -> !host.isDraining())
                 .toList();
         for (ToIntFunction<HostStatus> count :
@@ -84,7 +84,7 @@ class PlannersTest {
         fixture.down.add(NodeId.of("h5"));
 
         assertThat(fixture.balance()).isZero();
-        PlacementReport placement = Placements.of(fixture.view(), "");
+        PlacementReport placement = Placements.of(fixture.view(), NodeId.of("h1"), "");
         assertThat(placement.problems()).singleElement().asString().startsWith("Host h5 does not answer");
         assertThat(PlacementReport.decode(placement.encode())).isEqualTo(placement);
     }

@@ -76,7 +76,7 @@ class ZonePlansTest {
         fixture.addHost("a");
         fixture.balance();
 
-        assertThat(Placements.of(fixture.view(), "").hosts().values())
+        assertThat(Placements.of(fixture.view(), NodeId.of("h1"), "").hosts().values())
                 .map(HostStatus::replicaCount)
                 .containsExactly(3, 6, 6, 3);
     }
@@ -87,14 +87,15 @@ class ZonePlansTest {
         fixture.apply("create", GroupSpec.of("b", "k").withHosts("h1", "h3"));
         fixture.balance();
 
-        PlacementReport report = Placements.of(fixture.view(), "");
+        PlacementReport report = Placements.of(fixture.view(), NodeId.of("h1"), "");
 
-        assertThat(PlacementReport.decode(report.encode()).problems())
+        assertThat(PlacementReport.decode(report.encode()).zoneAdvice())
                 .containsExactly(
                         "Group a would not survive the loss of the zone a: pin it to hosts in more zones, or unpin it",
                         "Group b would not survive the loss of the zone a or of the zone b: give it three replicas, in three zones");
         assertThat(report.isBalanced()).isTrue();
-        assertThat(Placements.of(balanced("aaa", A).view(), "").problems()).isEmpty();
+        assertThat(Placements.of(balanced("aaa", A).view(), NodeId.of("h1"), "").zoneAdvice())
+                .isEmpty();
     }
 
     @Test
@@ -121,7 +122,7 @@ class ZonePlansTest {
         fixture.apply("update", A.ledBy("h1", "h2"), true);
         fixture.apply("create", GroupSpec.of("b", "k").ledFromZone("b"));
         fixture.balance();
-        PlacementReport report = Placements.of(fixture.view(), "");
+        PlacementReport report = Placements.of(fixture.view(), NodeId.of("h1"), "");
 
         assertThat(report.encode().lines().filter(line -> line.startsWith("group")))
                 .map(line -> line.split(" ", -1)[10])

@@ -5,6 +5,7 @@ import io.github.reactiveraft.api.LeaderExecution;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.internal.DataCheck;
 import io.github.reactiveraft.api.internal.RoomCheck;
+import io.github.reactiveraft.api.internal.ServiceMarker;
 import io.github.reactiveraft.api.session.LibraryFeature;
 import io.github.reactiveraft.tables.ServiceMessage;
 import io.github.reactiveraft.tables.internal.protocol.JsonMessage;
@@ -25,7 +26,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Lets the leader of a service run its handlers (ADR 0058). */
-final class ServiceExecution implements LeaderExecution, RoomCheck, DataCheck {
+final class ServiceExecution implements LeaderExecution, ServiceMarker, RoomCheck, DataCheck {
 
     private static final String TOO_LARGE_TEXT =
             "The request or its answer is too large for the heap of a member: send or ask for less at once, or raise -Xmx on the members";

@@ -261,7 +261,7 @@ final class HostChaosRun {
         }
         Placement placement = running.placement();
         HostZoneCheck zones = new HostZoneCheck(placement);
-        if (!placement.isBalanced() || zones.hasOtherProblems()) {
+        if (!placement.isBalanced() || !placement.problems().isEmpty()) {
             return Optional.of("sees " + placement
                     + placement.groups().values().stream()
                             .filter(group -> !group.readyHosts().equals(group.targetHosts())

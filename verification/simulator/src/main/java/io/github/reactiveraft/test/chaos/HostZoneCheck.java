@@ -16,15 +16,7 @@ record HostZoneCheck(Placement placement) {
     private static final String WARNING = " would not survive the loss of the zone ";
     private static final String MISSING = " prefers the zone ";
 
-    /**
-     * Random zones often leave a group no safe place, and the operator may remove the last host of a preferred zone.
-     * {@link #violation()} demands those warnings exactly where they are true.
-     */
-    boolean hasOtherProblems() {
-        return placement.problems().stream()
-                .anyMatch(problem -> !problem.contains(WARNING) && !problem.contains(MISSING));
-    }
-
+    /** Random zones often leave a group no safe place. The advice on that must be given exactly where it is true. */
     Optional<String> violation() {
         return placement.groups().values().stream()
                 .flatMap(group -> violation(group).map(what -> group + what).stream())
@@ -50,7 +42,7 @@ record HostZoneCheck(Placement placement) {
                         .noneMatch(host -> host.zone().equals(zone)))
                 .isPresent();
         if (isListed(group, WARNING) != (isAtRisk && hasZones) || isListed(group, MISSING) != lacksPreferredZone) {
-            return Optional.of(" in the zones " + used + " has the problems " + placement.problems());
+            return Optional.of(" in the zones " + used + " has the advice " + placement.zoneAdvice());
         }
         int safeVoteCount = possible.stream()
                 .distinct()
@@ -65,7 +57,7 @@ record HostZoneCheck(Placement placement) {
     }
 
     private boolean isListed(GroupStatus group, String warning) {
-        return placement.problems().stream()
+        return placement.zoneAdvice().stream()
                 .anyMatch(problem -> problem.startsWith("Group " + group.id().name() + warning));
     }
 

@@ -15,13 +15,16 @@ import java.nio.file.Files;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.CertificateFactory;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import reactor.core.scheduler.Schedulers;
 
 /** Files and settings, good and bad. */
 class TlsFilesTest extends SecuredFixture {
@@ -69,6 +72,24 @@ class TlsFilesTest extends SecuredFixture {
         guide.expire("n1", end);
         await(() -> status.certificateExpiry().equals(Optional.of(end)));
         assertThat(status.reloadFailure()).isEmpty();
+    }
+
+    @Test
+    void certificateThatExpiresSoonIsAWarningUntilItIsRenewed() throws IOException {
+        Instant end = Instant.ofEpochMilli(Schedulers.parallel().now(TimeUnit.MILLISECONDS))
+                .plus(Duration.ofDays(3));
+        guide.expire("n1", end);
+        var node = start("n1", listening().tls(guide.tls("n1")), "n1");
+        await(() -> node.diagnosis().isHealthy());
+
+        assertThat(node.reportedProblems())
+                .filteredOn(problem -> problem.code().equals("CERTIFICATE_EXPIRING"))
+                .singleElement()
+                .matches(one ->
+                        one.severity().equals("WARNING") && one.sentence().contains("Renew a certificate"));
+
+        guide.run("member ca1 n1");
+        await(() -> node.reportedProblems().isEmpty());
     }
 
     @Test

@@ -10,6 +10,7 @@ import io.github.reactiveraft.api.session.ProblemCode;
 import io.github.reactiveraft.core.host.internal.catalog.AdoptedGroup;
 import io.github.reactiveraft.core.host.internal.catalog.CatalogGroup;
 import io.github.reactiveraft.core.host.internal.catalog.CatalogHost;
+import io.github.reactiveraft.core.protocol.Quorum;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -24,10 +25,16 @@ import org.jspecify.annotations.Nullable;
 
 /** Describes a view of the cluster for operators, with what is wrong and the next step. */
 public final class Placements {
+    private static final String MANUAL = " in docs/operate/hosts.md";
+
     private Placements() {}
 
-    /** Lists and counts the groups of one name, or all if it is empty. Only then it tells whether they are balanced. */
-    public static PlacementReport of(ClusterView view, String name) {
+    /**
+     * Lists and counts the groups of one name, or all if it is empty. Only then it tells whether they are balanced.
+     *
+     * @param self the host that has this view
+     */
+    public static PlacementReport of(ClusterView view, NodeId self, String name) {
         Collection<CatalogGroup> listed = name.isEmpty()
                 ? view.catalog().groups().values()
                 : view.catalog().named(name);
@@ -54,7 +61,7 @@ public final class Placements {
                             view.members().hasVoter(id),
                             (int) replicas,
                             (int) leaders,
-                            problem(view, host).map(Problem::sentence)));
+                            problem(view, self, host).map(Problem::sentence)));
         }
         boolean isSettled = name.isEmpty() && isSettled(view);
         return new PlacementReport(
@@ -67,15 +74,15 @@ public final class Placements {
                         .map(main -> main.id().name())
                         .orElse(AdoptedGroup.FORMER_NAME),
                 name.isEmpty()
-                        ? Stream.concat(problems(view).stream(), ZoneRisks.warnings(view))
+                        ? Stream.concat(problems(view, self).stream(), ZoneRisks.warnings(view))
                                 .toList()
                         : List.of());
     }
 
     /** Of all hosts and groups, without the warnings about zones. */
-    public static List<Problem> problems(ClusterView view) {
+    public static List<Problem> problems(ClusterView view, NodeId self) {
         return Stream.concat(
-                        view.hosts().stream().flatMap(host -> problem(view, host).stream()),
+                        view.hosts().stream().flatMap(host -> problem(view, self, host).stream()),
                         view.catalog().groups().values().stream().flatMap(group -> problems(view, group)))
                 .toList();
     }
@@ -131,27 +138,27 @@ public final class Placements {
                         .allMatch(host -> view.catalog().host(host).isActive());
     }
 
-    /** A heartbeat has no codes; the host's own report has. */
-    private static Optional<Problem> problem(ClusterView view, CatalogHost host) {
+    private static Optional<Problem> problem(ClusterView view, NodeId self, CatalogHost host) {
         NodeId id = host.id();
         if (view.isUp(id)) {
-            return Optional.of(
+            return view.report(id)
+                    .problem()
+                    .or(() -> HostReport.Fault.of(
+                            ProblemCode.OTHER,
                             view.report(id).canWrite()
-                                    ? view.report(id).problem()
-                                    : "Host " + id
-                                            + " gets no replicas, because its disk is full or has stalled: check the device and its free space")
-                    .filter(text -> !text.isEmpty())
-                    .map(text -> Problem.of(ProblemCode.OTHER, null, id, text));
+                                    ? ""
+                                    : "Host " + id + " gets no replicas, because it cannot write: check its disk"))
+                    .map(fault -> Problem.of(fault.code(), null, id, fault.text()));
         }
-        return host.isActive()
-                ? Optional.of(
-                        Problem.of(
-                                ProblemCode.UNREACHABLE,
-                                null,
-                                id,
-                                "Host " + id
-                                        + " does not answer the host that was asked: if it runs, check the network; else start it, also with an empty directory if its disk is lost; drain it if it is gone for good"))
-                : Optional.empty();
+        // Without a majority of the catalog, no host can be added or drained.
+        String advice = new Quorum(view.members()).isReached(view::isUp)
+                ? ": if it runs, check the network, and otherwise start it. If its disk or its machine is lost, see 'Replace a host'"
+                : ", which reaches too few hosts for a majority, and may be cut off itself: check the network, and start the hosts that are down. Only if they are lost for good, see 'Recover from one host'";
+        return Optional.of(Problem.of(
+                        ProblemCode.UNREACHABLE,
+                        new Problem.Subject(null, id, self),
+                        Problem.Wording.whole("Host " + id + " does not answer " + self + advice + MANUAL)))
+                .filter(silence -> host.isActive());
     }
 
     private static GroupStatus status(ClusterView view, CatalogGroup group) {
@@ -193,14 +200,16 @@ public final class Placements {
     private static Stream<Problem> problems(ClusterView view, CatalogGroup group) {
         String name = group.id().name();
         Stream<Problem> ofReplicas = view.reports().keySet().stream()
-                .filter(host -> !view.replica(group, host).problem().isEmpty())
-                .map(host -> Problem.of(
-                        view.runs(host, group.id()) ? ProblemCode.OTHER : ProblemCode.STOPPED,
-                        name,
-                        host,
-                        "Group " + name + " on " + host + ": "
-                                + ofReplica(
-                                        group, host, view.replica(group, host).problem())));
+                .flatMap(host -> view.replica(group, host).problem().stream()
+                        .map(fault -> Problem.of(
+                                fault.code() != ProblemCode.OTHER || view.runs(host, group.id())
+                                        ? fault.code()
+                                        : ProblemCode.STOPPED,
+                                name,
+                                host,
+                                "Group " + name + " on " + host + ": " + ofReplica(group, host, fault.text()))))
+                // A single node fails its liveness probe for a disabled handler, but a host does not.
+                .map(problem -> problem.with(Problem.Severity.ERROR));
         return Stream.concat(ofReplicas, Stream.ofNullable(ofWholeGroup(view, group)));
     }
 
@@ -215,7 +224,7 @@ public final class Placements {
                             group,
                             ProblemCode.DELETING,
                             " is being deleted, and waits for " + awaited
-                                    + ": start those that are down, or drain them if they are gone for good")
+                                    + ": start those that are down, or see 'Replace a host'" + MANUAL)
                     .suspecting(awaited);
         }
         if (group.clusterId().isEmpty()) {

@@ -69,7 +69,7 @@ public final class ReplicaPlanner {
         } else if (group.assignment().isMoving()
                 && view.leader(group)
                         .leader()
-                        .filter(leader -> !view.replica(group, leader).problem().isEmpty())
+                        .filter(leader -> view.replica(group, leader).problem().isPresent())
                         .isPresent()) {
             hasRefusedMove = true;
         } else if (group.assignment().isMoving()

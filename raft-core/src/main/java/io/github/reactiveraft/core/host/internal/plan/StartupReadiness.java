@@ -77,8 +77,10 @@ public record StartupReadiness(ClusterView view, NodeId self, Set<String> kinds)
     }
 
     private String describe(CatalogGroup group) {
-        String problem = view.replica(group, self).problem();
         return self + " waits for its replica of " + group.id().name()
-                + (problem.isEmpty() ? " to catch up and vote" : ": " + problem);
+                + view.replica(group, self)
+                        .problem()
+                        .map(fault -> ": " + fault.text())
+                        .orElse(" to catch up and vote");
     }
 }

@@ -17,6 +17,7 @@ import io.github.reactiveraft.api.spi.NodeTime;
 import io.github.reactiveraft.core.host.internal.catalog.CatalogGroup;
 import io.github.reactiveraft.core.host.internal.plan.ClusterView;
 import io.github.reactiveraft.core.host.internal.plan.HostReport;
+import io.github.reactiveraft.core.host.internal.plan.HostReport.Fault;
 import io.github.reactiveraft.core.protocol.Quorum;
 import io.github.reactiveraft.core.protocol.RaftView;
 import io.github.reactiveraft.core.runtime.RunningNode;
@@ -36,7 +37,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -48,6 +48,8 @@ import reactor.core.scheduler.Scheduler;
 public final class HostedReplica implements LocalReplica, GroupHost {
     private static final String STUCK =
             "its tasks do not run, because a state machine blocks or the host is overloaded: look at the threads raft-groups in a thread dump";
+    private static final String BLOCKED =
+            "its state machine is blocked or far behind: look at the threads raft-state in a thread dump, and transfer the leadership if it leads";
 
     /** Background work counts for so many heartbeat intervals, because it pauses between its chunks. */
     private static final int BACKGROUND_TICKS = 10;
@@ -199,32 +201,21 @@ public final class HostedReplica implements LocalReplica, GroupHost {
 
     public HostReport.Replica report() {
         RaftStatus status = node().status();
-        String problem = "";
-        if (idle.isStuck()) {
-            problem = STUCK;
-        } else if (!status.storage().isWritable()) {
-            problem = "its disk is " + status.storage() + ": check the device and its free space";
-        } else if (status.leader().filter(shared.oneWay()::cannotCall).isPresent()) {
-            problem = "it cannot connect to its leader " + status.leader().orElseThrow()
-                    + ": check the firewall and that host's address";
-        } else if (isMachineBehind()) {
-            problem =
-                    "its state machine is blocked or far behind: look at the threads raft-state in a thread dump, and transfer the leadership if it leads";
-        }
+        Optional<Fault> obstacle = obstacle(status);
         boolean isReady =
-                problem.isEmpty() && (idle.isIdle() || control().diagnosis().isReady());
+                obstacle.isEmpty() && (idle.isIdle() || control().diagnosis().isReady());
         HostReport.State unready =
                 isReady || view().binding().isBound() ? HostReport.State.RUNNING : HostReport.State.EMPTY;
         // The planner places a group when it hears of its leader.
         boolean leads = status.role() == Role.LEADER && !imported.isPending();
-        // The replica stays ready, as a single node does, because its other handlers still run.
-        if (problem.isEmpty() && execution != null) {
-            problem = execution.restartReason().orElse("");
-        }
         return new HostReport.Replica(
                 leads ? status.term() : 0,
                 isReady ? HostReport.State.READY : unready,
-                problem.isEmpty() && leads ? moveRefusal : problem);
+                // With a disabled handler it stays ready, as a single node does, because the others still run.
+                obstacle.or(() -> Optional.ofNullable(execution)
+                                .flatMap(LeaderExecution::restartReason)
+                                .flatMap(reason -> Fault.of(ProblemCode.HANDLER_DISABLED, reason)))
+                        .or(() -> Fault.of(ProblemCode.MOVE_REFUSED, leads ? moveRefusal : "")));
     }
 
     /** Commands wait while a large state is loaded. The planner would give up a new replica for that problem. */
@@ -233,14 +224,20 @@ public final class HostedReplica implements LocalReplica, GroupHost {
         return context.threads().delay().compareTo(context.timing().diskStall()) > 0 && !copies.hasLoadedLately();
     }
 
-    /** Tells what is wrong with the replica that its node cannot know. */
-    public void tellProblems(BiConsumer<ProblemCode, String> listener) {
+    private Optional<Fault> obstacle(RaftStatus status) {
         if (idle.isStuck()) {
-            listener.accept(ProblemCode.PROCESS_STALLED, STUCK);
+            return Fault.of(ProblemCode.PROCESS_STALLED, STUCK);
         }
-        if (!moveRefusal.isEmpty() && node().status().role() == Role.LEADER) {
-            listener.accept(ProblemCode.MOVE_REFUSED, moveRefusal);
+        if (!status.storage().isWritable()) {
+            return Optional.of(Fault.ofDisk("", status.storage()));
         }
+        if (status.leader().filter(shared.oneWay()::cannotCall).isPresent()) {
+            return Fault.of(
+                    ProblemCode.ONE_WAY,
+                    "it cannot connect to its leader " + status.leader().orElseThrow()
+                            + ": check the firewall and that host's address");
+        }
+        return isMachineBehind() ? Fault.of(ProblemCode.OVERLOADED, BLOCKED) : Optional.empty();
     }
 
     /**

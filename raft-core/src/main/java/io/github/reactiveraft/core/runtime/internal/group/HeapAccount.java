@@ -247,6 +247,16 @@ public final class HeapAccount implements HeapBudget {
                 : Optional.empty();
     }
 
+    /** What comes before the {@link #problem}. */
+    public Optional<String> warning() {
+        Grant free = heap.free();
+        return isUsed && !isOnDisk && free.isLow() && !free.isFull()
+                ? Optional.of("has only " + (free.room() >> 20) + " MiB left in the memory budget of its heap of "
+                        + (heap.heapBytes >> 20) + " MiB, and then refuses commands that add data: remove data, "
+                        + REMEDY)
+                : Optional.empty();
+    }
+
     /** The replica has ended, or has not started. */
     public synchronized void close() {
         if (!isClosed) {

@@ -136,6 +136,11 @@ public final class ProcessHeap {
             return sparesOthers ? room - reserve / 3 : room + 2 * reserve;
         }
 
+        /** Whether the states have taken four fifths of their room, which is seven times the reserve. */
+        public boolean isLow() {
+            return room < reserve / 5 * 7;
+        }
+
         /** Whether writes are refused, or are about to be. */
         public boolean isFull() {
             return room < reserve / 3;

@@ -4,6 +4,8 @@ import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.Diagnosis;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftStatus;
+import io.github.reactiveraft.api.internal.ServiceMarker;
+import io.github.reactiveraft.api.internal.compat.UnmarkedServices;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.api.model.RaftResponse.Forwarded;
@@ -20,6 +22,7 @@ import io.github.reactiveraft.core.runtime.internal.diagnosis.NodeProblems;
 import io.github.reactiveraft.core.runtime.internal.group.FailingTasks;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.group.GroupStorage;
+import io.github.reactiveraft.core.runtime.internal.group.HeapAccount;
 import io.github.reactiveraft.core.runtime.internal.loop.RaftLoop;
 import io.github.reactiveraft.core.runtime.internal.loop.StatusPublisher;
 import io.github.reactiveraft.core.runtime.internal.peer.MessageType;
@@ -65,6 +68,7 @@ public final class Reporter {
     private final StatusPublisher publisher;
     private final NodeDiagnosis diagnosis;
     private final Replica<?, ?> replica;
+    private final EarlyWarnings warnings;
     private volatile Supplier<List<Reporter>> hosted = List::of;
     private volatile Supplier<List<Problem>> ofHost = List::of;
     private volatile boolean isOfCatalog;
@@ -78,7 +82,8 @@ public final class Reporter {
             PeerClients peers,
             StatusPublisher publisher,
             NodeDiagnosis diagnosis,
-            Replica<?, ?> replica) {
+            Replica<?, ?> replica,
+            EarlyWarnings warnings) {
         this.group = group;
         this.storage = storage;
         this.loop = loop;
@@ -86,6 +91,7 @@ public final class Reporter {
         this.publisher = publisher;
         this.diagnosis = diagnosis;
         this.replica = replica;
+        this.warnings = warnings;
     }
 
     /** For the catalog: its report also has the other replicas and the problems of its host. */
@@ -93,6 +99,13 @@ public final class Reporter {
         hosted = others;
         ofHost = problems;
         isOfCatalog = true;
+    }
+
+    /** The problems of the node or host that are not those of a running replica. */
+    public List<Problem> ofProcess() {
+        Stream<HeapAccount> accounts =
+                Stream.concat(Stream.of(this), hosted.get().stream()).map(one -> one.group.heap());
+        return Stream.concat(ofHost.get().stream(), warnings.of(accounts)).toList();
     }
 
     public int versionInForce() {
@@ -148,7 +161,7 @@ public final class Reporter {
                                 disk.freeBytes(),
                                 disk.totalBytes(),
                                 replicas,
-                                ofHost.get(),
+                                ofProcess(),
                                 true));
     }
 
@@ -196,7 +209,10 @@ public final class Reporter {
                 told.isPresent()
                         ? problems.all()
                         : Stream.concat(problems.all().stream(), Stream.of(noFigures()))
-                                .toList());
+                                .toList(),
+                replica.execution()
+                        .filter(one -> one instanceof ServiceMarker || UnmarkedServices.isService(figures))
+                        .isPresent());
     }
 
     private Problem noFigures() {

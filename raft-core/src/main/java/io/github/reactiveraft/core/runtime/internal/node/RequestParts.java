@@ -66,7 +66,15 @@ final class RequestParts<C, Q, R> {
                 group, loop, peers, replication.succession, frontend.proposals().append(Proposal.noop(), () -> {}));
         diagnosis =
                 new NodeDiagnosis(group, transport, peers, loop, publisher, replication.contacts, newLocalProblems());
-        reporter = new Reporter(group, replication.storage, loop, peers, publisher, diagnosis, state.replica);
+        reporter = new Reporter(
+                group,
+                replication.storage,
+                loop,
+                peers,
+                publisher,
+                diagnosis,
+                state.replica,
+                new EarlyWarnings(group.self(), transport, group.time()));
         operators = newOperatorRequests();
 
         clients = newClientGateway();
