@@ -78,19 +78,20 @@ tests:
         exp_samples: [{labels: "{}", value: 1}]
   - interval: 1m
     input_series:
-      - series: raft_degraded_tasks{raft_cluster="c",node="n1"}
+      - series: raft_problems{raft_cluster="c",node="n1",code="TASK_FAILING",severity="ERROR"}
         values: 0x20 1x20
+      - series: raft_problems{raft_cluster="c",node="n1",code="CLOCK",severity="WARNING"}
+        values: 1x40
     alert_rule_test:
-      - {alertname: RaftTaskKeepsFailing, eval_time: 20m, exp_alerts: []}
+      - {alertname: RaftProblem, eval_time: 20m, exp_alerts: []}
     promql_expr_test:
-      - expr: count(ALERTS{alertname="RaftTaskKeepsFailing",alertstate="firing"})
+      - expr: count(ALERTS{alertname="RaftProblem",alertstate="firing"})
         eval_time: 35m
         exp_samples: [{labels: "{}", value: 1}]
   - interval: 1m
     input_series:
-      # Two weeks and 20 minutes after the start.
-      - series: raft_tls_expiry{raft_cluster="c",node="n1"}
-        values: 1210800x40
+      - series: raft_problems{raft_cluster="c",node="n1",code="CERTIFICATE_EXPIRING",severity="WARNING"}
+        values: 0x20 1x20
       - series: raft_tls_reload_failed{raft_cluster="c",node="n1"}
         values: 0x20 1x20
     alert_rule_test:
@@ -158,12 +159,10 @@ tests:
         values: 0x40
       - series: raft_groups_leaderless{raft_cluster="c",node="h3"}
         values: 0x40
-      - series: raft_groups_problems{raft_cluster="c",node="h1"}
+      - series: raft_problems{raft_cluster="c",node="h1",code="UNREACHABLE",severity="OUTAGE"}
         values: 0x20 1x20
-      - series: raft_hosts{raft_cluster="c",node="h1"}
-        values: 3x40
-      - series: raft_hosts_up{raft_cluster="c",node="h1"}
-        values: 3x20 2x20
+      - series: raft_problems{raft_cluster="c",node="h1",code="HEAP_LOW",severity="WARNING"}
+        values: 0x20 1x20
       - series: raft_host_elections_total{raft_cluster="c",node="h1",kind="k"}
         values: 0+1x20 30+10x20
       - series: raft_host_refusals_total{raft_cluster="c",node="h1",kind="k",reason="overloaded"}
@@ -174,17 +173,14 @@ tests:
         values: 0+9x41
       - series: raft_host_sync_seconds_bucket{raft_cluster="c",node="h1",kind="k",le="+Inf"}
         values: 0+9x41
-      - series: raft_host_degraded_tasks{raft_cluster="c",node="h1",kind="k"}
-        values: 0x20 1x20
     promql_expr_test:
       - {expr: ALERTS, eval_time: 20m, exp_samples: []}
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 35m
         exp_samples:
           - {labels: '{alertname="RaftNoLeader"}', value: 1}
-          - {labels: '{alertname="RaftGroupProblem"}', value: 1}
-          - {labels: '{alertname="RaftHostDown"}', value: 1}
+          - {labels: '{alertname="RaftProblem"}', value: 1}
+          - {labels: '{alertname="RaftMemoryRunsOut"}', value: 1}
           - {labels: '{alertname="RaftFrequentElections"}', value: 1}
           - {labels: '{alertname="RaftOverloaded"}', value: 1}
           - {labels: '{alertname="RaftSlowDisk"}', value: 1}
-          - {labels: '{alertname="RaftTaskKeepsFailing"}', value: 1}

@@ -9,18 +9,18 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "A group of {{ $labels.raft_cluster }} has no leader: see 'raft diagnose', or on hosts 'raft groups --problems'"
-      - alert: RaftGroupProblem
-        expr: max by (raft_cluster) (raft_groups_problems) > 0
+      - alert: RaftProblem
+        expr: max by (raft_cluster, code) (raft_problems{severity!="WARNING"}) > 0
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "A group of {{ $labels.raft_cluster }} has a problem: 'raft groups --problems' says which"
-      - alert: RaftHostDown
-        expr: max by (raft_cluster) (raft_hosts - raft_hosts_up) > 0
+          summary: "{{ $labels.raft_cluster }} has the problem {{ $labels.code }}: 'raft diagnose' says what to do"
+      - alert: RaftMemoryRunsOut
+        expr: max by (raft_cluster, node) (raft_problems{code=~"HEAP_LOW|HEAP_FULL"}) > 0
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "A host of {{ $labels.raft_cluster }} does not answer: 'raft hosts' says which. Start it, or drain and remove it"
+          summary: "{{ $labels.node }} has used 80 % of the room in its memory budget: remove data, or raise -Xmx"
       - alert: RaftMemberMissing
         expr: group by (raft_cluster, node) (last_over_time(raft_readiness[1h])) unless on (raft_cluster, node) raft_readiness
         for: 5m
@@ -59,18 +59,12 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.node }} refuses requests: send less at a time, or find what is slow"
-      - alert: RaftTaskKeepsFailing
-        expr: raft_degraded_tasks > 0 or raft_host_degraded_tasks > 0
-        for: 5m
-        labels: {severity: warning}
-        annotations:
-          summary: "A task of {{ $labels.node }} keeps failing in the background: its diagnosis and its log say which"
       - alert: RaftCertificateExpires
-        expr: raft_tls_expiry - time() < 14 * 86400
+        expr: max by (raft_cluster, node) (raft_problems{code="CERTIFICATE_EXPIRING"}) > 0
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "The certificate of {{ $labels.node }} expires within two weeks: renew it"
+          summary: "The certificate of {{ $labels.node }} expires soon: renew it"
       - alert: RaftTlsFilesUnusable
         expr: raft_tls_reload_failed == 1
         for: 5m

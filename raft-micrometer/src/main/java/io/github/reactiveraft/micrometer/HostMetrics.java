@@ -60,6 +60,7 @@ public final class HostMetrics implements MeterBinder, AutoCloseable {
         MeterSet meters = new MeterSet(registry, tags);
         try {
             addReadiness(meters);
+            new ProblemMeters(host, registry.config().clock(), meters).register();
             keep(single.isPresent() ? ReplicaMeters.ofNode(meters, single.get()) : addGroups(registry, meters));
         } catch (IllegalArgumentException unmeasurable) {
             meters.dispose();

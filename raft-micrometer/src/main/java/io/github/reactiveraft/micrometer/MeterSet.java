@@ -30,6 +30,7 @@ final class MeterSet implements Disposable {
     private final MeterRegistry registry;
     private final Tags tags;
     private final Queue<Meter> meters = new ConcurrentLinkedQueue<>();
+    private volatile boolean isDisposed;
 
     MeterSet(MeterRegistry registry, Tags tags) {
         this.registry = registry;
@@ -76,11 +77,16 @@ final class MeterSet implements Disposable {
 
     private <M extends Meter> M kept(M meter) {
         meters.add(meter);
+        // A scrape may add a meter while the node stops.
+        if (isDisposed) {
+            registry.remove(meter);
+        }
         return meter;
     }
 
     @Override
     public void dispose() {
+        isDisposed = true;
         meters.forEach(registry::remove);
     }
 }

@@ -5,24 +5,16 @@ import io.github.reactiveraft.api.host.HostStatus;
 import io.github.reactiveraft.api.host.Placement;
 import io.github.reactiveraft.api.host.RaftHost;
 import io.micrometer.core.instrument.Clock;
-import java.time.Duration;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
-/** What one host knows of the whole cluster. A placement describes every group, so the gauges of a scrape share one. */
+/** What one host knows of the whole cluster. */
 final class PlacementMeters {
 
-    private static final Duration MAX_AGE = Duration.ofSeconds(1);
-
-    private final RaftHost host;
-    private final Clock clock;
-    private @Nullable Placement latest;
-    private long readAt;
+    private final Supplier<Placement> placement;
 
     PlacementMeters(RaftHost host, Clock clock) {
-        this.host = host;
-        this.clock = clock;
+        placement = new PerScrape<>(host::placement, clock);
     }
 
     void addTo(MeterSet meters) {
@@ -46,18 +38,11 @@ final class PlacementMeters {
     }
 
     private Supplier<Number> hosts(Predicate<HostStatus> condition) {
-        return () -> placement().hosts().values().stream().filter(condition).count();
+        return () -> placement.get().hosts().values().stream().filter(condition).count();
     }
 
     private Supplier<Number> groups(Predicate<GroupStatus> condition) {
-        return () -> placement().groups().values().stream().filter(condition).count();
-    }
-
-    private synchronized Placement placement() {
-        if (latest == null || clock.monotonicTime() - readAt >= MAX_AGE.toNanos()) {
-            latest = host.placement();
-            readAt = clock.monotonicTime();
-        }
-        return latest;
+        return () ->
+                placement.get().groups().values().stream().filter(condition).count();
     }
 }

@@ -59,6 +59,35 @@ class HostMetricsTest {
     }
 
     @Test
+    void deadHostIsOneProblemWhoseSeverityFollowsItsConsequences() {
+        bind();
+        assertThat(problems()).isEmpty();
+
+        hosts.crash("h3");
+        pass();
+        assertThat(problems()).containsExactly("1 ERROR UNREACHABLE");
+
+        hosts.crash("h2");
+        pass();
+        assertThat(problems()).containsExactly("2 OUTAGE UNREACHABLE");
+
+        hosts.restart("h2");
+        hosts.restart("h3");
+        pass();
+        assertThat(problems()).isEmpty();
+    }
+
+    /** The first scrape adds the series of a rare severity. */
+    private List<String> problems() {
+        registry.get("raft.problems").gauge().value();
+        return registry.get("raft.problems").gauges().stream()
+                .filter(gauge -> gauge.value() > 0)
+                .map(gauge -> (int) gauge.value() + " " + gauge.getId().getTag("severity") + " "
+                        + gauge.getId().getTag("code"))
+                .toList();
+    }
+
+    @Test
     void metersAreBoundOnceAndLeaveWithTheHost() {
         RaftHost host = bind();
         assertThatIllegalArgumentException().isThrownBy(() -> new HostMetrics(host).bindTo(registry));
