@@ -3,11 +3,10 @@ package io.github.reactiveraft.api;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.stream.Stream;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 
 /** What {@link RaftAdmin#erase} has achieved on one member. Immutable. Later releases may add methods. */
 public final class Erasure {
@@ -16,45 +15,30 @@ public final class Erasure {
     private final List<String> leftovers;
     private final int sessionCount;
     private final Instant resultsExpireAt;
-    private final boolean hasDroppedChanges;
-    private final SortedMap<String, List<String>> hostGroups;
+    private final SortedSet<NodeId> members;
 
     private Erasure(
-            long index,
-            List<String> leftovers,
-            int sessionCount,
-            Instant resultsExpireAt,
-            boolean hasDroppedChanges,
-            Map<String, List<String>> hostGroups) {
+            long index, List<String> leftovers, int sessionCount, Instant resultsExpireAt, Set<NodeId> members) {
         this.index = index;
         this.leftovers = List.copyOf(leftovers);
         this.sessionCount = sessionCount;
         this.resultsExpireAt = resultsExpireAt;
-        this.hasDroppedChanges = hasDroppedChanges;
-        SortedMap<String, List<String>> copy = new TreeMap<>();
-        hostGroups.forEach((group, sentences) -> copy.put(group, List.copyOf(sentences)));
-        this.hostGroups = Collections.unmodifiableSortedMap(copy);
+        this.members = Collections.unmodifiableSortedSet(new TreeSet<>(members));
     }
 
     /** Creates a result without stored results; for nodes, transports and tests. */
     public static Erasure of(long index, List<String> leftovers) {
-        return new Erasure(index, leftovers, 0, Instant.EPOCH, false, Map.of());
+        return new Erasure(index, leftovers, 0, Instant.EPOCH, Set.of());
     }
 
     /** Returns a copy in which so many sessions store results, the last of them until the given time. */
     public Erasure withStoredResults(int sessionCount, Instant expireAt) {
-        return new Erasure(index, leftovers, sessionCount, expireAt, hasDroppedChanges, hostGroups);
+        return new Erasure(index, leftovers, sessionCount, expireAt, members);
     }
 
-    /** Returns a copy for which {@link #hasDroppedChanges} is true. */
-    public Erasure withDroppedChanges() {
-        return new Erasure(index, leftovers, sessionCount, resultsExpireAt, true, hostGroups);
-    }
-
-    /** Returns a copy with further {@link #leftovers}, and with these {@link #hostGroups}. */
-    public Erasure withHost(List<String> ofHost, Map<String, List<String>> groups) {
-        List<String> all = Stream.concat(leftovers.stream(), ofHost.stream()).toList();
-        return new Erasure(index, all, sessionCount, resultsExpireAt, hasDroppedChanges, groups);
+    /** Returns a copy with these {@link #members}. */
+    public Erasure withMembers(Set<NodeId> members) {
+        return new Erasure(index, leftovers, sessionCount, resultsExpireAt, members);
     }
 
     /** The last index of the member's newest snapshot. */
@@ -67,7 +51,7 @@ public final class Erasure {
         return leftovers.isEmpty();
     }
 
-    /** One sentence for each file or directory that may still have removed data, which also says what to do. */
+    /** One sentence for each file, directory or host that may still have removed data, which also says what to do. */
     public List<String> leftovers() {
         return leftovers;
     }
@@ -87,20 +71,11 @@ public final class Erasure {
     }
 
     /**
-     * Whether the member has dropped the changes up to {@link #index} that it kept for watches. If not, it still gives
-     * those out, and tells no {@link #hostGroups}: upgrade it.
+     * For the leader of a group on hosts: the members that have to erase too, with itself. Its {@link #leftovers} cover
+     * all other hosts. Empty for any other member.
      */
-    public boolean hasDroppedChanges() {
-        return hasDroppedChanges;
-    }
-
-    /**
-     * For a member of the catalog: the names of the groups that have a directory on its host. This erasure does not
-     * cover those. Each name has a sentence for each of its directories that no replica runs on, which also says what
-     * to do. Directories of which the group is not known are under the empty name.
-     */
-    public SortedMap<String, List<String>> hostGroups() {
-        return hostGroups;
+    public SortedSet<NodeId> members() {
+        return members;
     }
 
     @Override

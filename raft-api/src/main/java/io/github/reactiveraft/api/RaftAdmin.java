@@ -159,8 +159,9 @@ public interface RaftAdmin {
      * admin of a node accepts only that node's own name. Backups and the memory of processes stay as they are, and
      * deleted blocks stay on the device until the file system reuses them.
      *
-     * <p>On hosts, call it for each member of the catalog afterwards. That covers what a host has of replicas that have
-     * left it; see {@link Erasure#hostGroups}.
+     * <p>On hosts, a leader also has the hosts that are not members erase what they have of its group, and names those
+     * that have not. Begin again if another member has led meanwhile. To cover groups that were deleted, call it for
+     * each member of the catalog.
      *
      * @return the result, once the deletions are on disk; it names what could not be deleted. Or
      *     {@link RaftException.Unavailable} if the member or its leader cannot be reached; or

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.reactivestreams.Publisher;
+import reactor.core.publisher.Mono;
 
 /** What {@code raft erase} says of the copies that it leaves on hosts. */
 @Tag("slow")
@@ -53,10 +54,32 @@ class EraseCommandTest extends HostFixture {
         }
     }
 
+    private volatile Mono<Void> beforeSnapshot = Mono.empty();
+    private volatile Map<String, Long> figures = Map.of();
+
+    private final class Staged extends ForwardingStateMachine<String, String, String> {
+
+        Staged() {
+            super(new Echo());
+        }
+
+        @Override
+        public Publisher<ByteBuffer> snapshot() {
+            return beforeSnapshot.thenMany(super.snapshot());
+        }
+
+        @Override
+        public Map<String, Long> figures() {
+            return figures;
+        }
+    }
+
     @BeforeEach
     void create() {
         electionTimeout = ABOVE_ANY_PAUSE;
-        moreKinds = server -> server.kind("parrot", parrot::machineFor).kind("discarding", group -> new Discarding());
+        moreKinds = server -> server.kind("parrot", parrot::machineFor)
+                .kind("discarding", group -> new Discarding())
+                .kind("staged", group -> new Staged());
         bootstrap(1);
     }
 
@@ -80,6 +103,31 @@ class EraseCommandTest extends HostFixture {
 
         assertThat(raft("erase").done()).contains("failed work (1)");
         assertThat(raft("erase").done()).doesNotContain("failed work");
+    }
+
+    @Test
+    void expiredRowsAreListedAndAPauseIsPartOfEachEnd() {
+        raft("groups create a --kind staged --replicas 1").done();
+
+        figures = Map.of("copies expired-rows", 1L);
+        assertThat(raft("erase").done()).contains("rows that have expired").doesNotContain("paused");
+
+        figures = Map.of("failed", 0L, "bytes timers", 0L, "copies key-bytes", 9L, "paused", 1L);
+        assertThat(raft("erase").done())
+                .contains("ends, which does not happen while the service is paused")
+                .doesNotContain("expired");
+    }
+
+    @Test
+    void groupThatIsDeletedMeanwhileDoesNotFailTheErasure() {
+        raft("groups create a --kind staged --replicas 1").done();
+        raft("groups create b --kind echo --replicas 1").done();
+        Path directory = replica(1, "b");
+        beforeSnapshot = first().admin().deleteGroup("b").cache();
+
+        raft("erase --timeout 3s").done();
+
+        assertThat(directory).doesNotExist();
     }
 
     @Test

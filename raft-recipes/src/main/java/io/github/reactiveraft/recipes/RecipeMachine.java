@@ -201,6 +201,9 @@ public final class RecipeMachine
     @Override
     public Map<String, Long> figures() {
         RecipeUsage now = usage;
-        return Map.of("used", now.usedBytes(), "quota", now.quotaBytes());
+        // An erasure has to name the entries that no read shows any more, and that are not deleted yet.
+        return store.nextExpiry() <= store.now()
+                ? Map.of("used", now.usedBytes(), "quota", now.quotaBytes(), "copies expired-rows", 1L)
+                : Map.of("used", now.usedBytes(), "quota", now.quotaBytes());
     }
 }

@@ -143,6 +143,19 @@ class RecipeMachineTest {
     }
 
     @Test
+    void expiredKeysAreToldUntilTheLastPortionIsDeleted() {
+        IntStream.range(0, 1_500)
+                .forEach(n -> apply(new MapRules.Put("m", "k" + n, MapRules.ANY, EncodedValue.EMPTY, 5)));
+        assertThat(machine.figures()).doesNotContainKey("copies expired-rows");
+
+        wake();
+        assertThat(machine.figures()).containsKey("copies expired-rows");
+
+        wake();
+        assertThat(machine.figures()).doesNotContainKey("copies expired-rows");
+    }
+
+    @Test
     void sessionsThatEndTogetherHandNothingToEachOtherAndLeaveNothing() {
         SessionRules.Id holder = open();
         SessionRules.Id dying = open();

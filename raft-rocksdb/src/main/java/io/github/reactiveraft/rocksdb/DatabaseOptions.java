@@ -80,8 +80,9 @@ final class DatabaseOptions implements AutoCloseable {
     }
 
     /**
-     * A longer manifest would keep the first and last keys of former files, and an open database cannot be told to
-     * begin a new one. Each snapshot copies it, too. The second option has no setter.
+     * A longer manifest would keep the first and last keys of former files. An erasure cannot switch this on for
+     * itself, because {@code MutableDBOptions} lacks both options, and nothing else makes an open database begin a new
+     * manifest. Each snapshot copies the manifest, too. The second option has no setter.
      */
     private static Options withNewManifestForEachEdit() {
         Properties named = new Properties();

@@ -154,6 +154,33 @@ class EraseTest {
     }
 
     @Test
+    void rocksDbErasesUnderLoadAlsoWhatAMemberHasFetched() {
+        machines = () -> RocksDbStore.defaults().onDisk(service.machine());
+        snapshots = new SnapshotPolicy(50, snapshots.byteCount(), 0);
+        ServiceClient client = startAll();
+        stop(3);
+        putSecrets(client, "");
+        start(3);
+        assertThat(ServiceClient.of(node(3)).read(new Get("kept")).block(LIMIT)).isEqualTo(KEPT);
+        raft("snapshot --node n3");
+        assertThat(holders(VALUE)).anyMatch(file -> file.startsWith("n3") && file.endsWith(".sst"));
+        Sinks.Empty<Void> end = Sinks.empty();
+        var load = Flux.range(0, Integer.MAX_VALUE)
+                .concatMap(number -> client.submit(new Put("z" + number, "")))
+                .takeUntilOther(end.asMono())
+                .then()
+                .toFuture();
+        removeSecrets(client);
+
+        Run run = raft("erase");
+        end.emitEmpty(Sinks.EmitFailureHandler.FAIL_FAST);
+        load.join();
+
+        assertThat(run.exitCode()).as(run.text()).isZero();
+        assertErased();
+    }
+
+    @Test
     void aMemberThatIsDownIsNamedAndErasesLater() {
         ServiceClient client = startAll();
         putSecrets(client, "");

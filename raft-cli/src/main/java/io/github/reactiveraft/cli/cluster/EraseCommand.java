@@ -5,20 +5,18 @@ import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.host.GroupStatus;
 import io.github.reactiveraft.api.host.HostAdmin;
+import io.github.reactiveraft.api.host.Placement;
 import io.github.reactiveraft.api.host.internal.ClusterErasure;
-import io.github.reactiveraft.api.host.internal.ClusterErasure.Scope;
 import io.github.reactiveraft.cli.connection.ClusterReport;
 import io.github.reactiveraft.cli.connection.ConnectedCommand;
 import io.github.reactiveraft.cli.connection.Hosts;
 import io.github.reactiveraft.cli.report.ExitCodes;
 import io.github.reactiveraft.transport.rsocket.internal.PrintableText;
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedSet;
-import java.util.TreeSet;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
+import java.util.TreeMap;
+import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 
@@ -28,15 +26,20 @@ import picocli.CommandLine.Command;
                 + " and says what may still hold copies.")
 public final class EraseCommand extends ConnectedCommand {
 
-    private final Map<String, RaftClient<?, ?, ?>> clients = new ConcurrentHashMap<>();
+    private final Map<String, RaftClient<?, ?, ?>> clients = new TreeMap<>();
 
     /** Of the groups that have answered, from before any of them has erased. */
-    private final Map<String, ClusterReport.Group> reports = new LinkedHashMap<>();
+    private final Map<String, ClusterReport.Group> reports = new TreeMap<>();
 
-    private final SortedSet<String> failed = new TreeSet<>();
+    private final Map<String, Integer> exitCodes = new TreeMap<>();
 
-    /** Why the hosts cannot be asked. */
-    private RaftException.@Nullable Denied denied;
+    /** The members that have not erased, by their groups. */
+    private final Map<String, List<String>> failed = new TreeMap<>();
+
+    /** Returns the exit code of some work with the client of a group. */
+    private interface Connection {
+        int use(String group, ToIntFunction<RaftClient<?, ?, ?>> work);
+    }
 
     /** @param problems why the member has not erased everything, and what to do */
     private record Result(
@@ -48,85 +51,98 @@ public final class EraseCommand extends ConnectedCommand {
 
     @Override
     protected int run() {
-        int exitCode = isGroupGiven()
-                ? onHosts(this::eraseNamed, this::hasNoHostsToAsk).orElseGet(this::eraseMembers)
-                : withAllGroups(hosts -> erase(
-                        hosts,
-                        List.copyOf(hosts.placement().groups().keySet()),
-                        hosts.hasCatalog() ? Scope.CLUSTER : Scope.MEMBERS));
+        int exitCode = isGroupGiven() ? eraseNamed() : withAllGroups(this::eraseAll);
+        RemainingCopy.OUTSIDE.forEach(this::print);
         if (exitCode != ExitCodes.DONE) {
-            String where = failed.isEmpty() ? "everywhere" : "on " + String.join(", ", failed);
+            List<String> members = failed.values().stream()
+                    .flatMap(List::stream)
+                    .distinct()
+                    .sorted()
+                    .toList();
+            String where = members.isEmpty() ? "everywhere" : "on " + String.join(", ", members);
             tell("Removed data is not erased " + where + ": remove the causes above, and repeat this command");
         }
         return exitCode;
     }
 
-    private boolean hasNoHostsToAsk(RaftException failure) {
-        denied = failure instanceof RaftException.Denied refusal ? refusal : null;
-        return denied != null || isOfSingleNodes(failure);
+    private int eraseNamed() {
+        List<String> shards = shardsOfGroup();
+        erase(
+                shards.isEmpty() ? List.of(group()) : shards,
+                (name, work) -> connected(name, ANY_BYTES, work::applyAsInt));
+        return highestExitCode();
     }
 
-    private int eraseMembers() {
-        int exitCode = connected(ANY_BYTES, client -> erase(group -> client, List.of(group()), Scope.MEMBERS));
-        if (denied == null) {
-            return exitCode;
+    private int eraseAll(Hosts hosts) {
+        Connection connection = (name, work) -> work.applyAsInt(
+                clients.computeIfAbsent(name, first -> hosts.client().group(name, ANY_BYTES)));
+        Placement listed = hosts.hasCatalog() ? latestPlacement(hosts) : hosts.placement();
+        erase(List.copyOf(listed.groups().keySet()), connection);
+        if (hosts.hasCatalog()) {
+            if (highestExitCode() != ExitCodes.DONE) {
+                leaveDeletedGroupsToTheHosts(listed, latestPlacement(hosts));
+            }
+            attempt(HostAdmin.CATALOG_GROUP, name -> erase(name, hosts.members()));
         }
-        report(denied, "Hosts that a replica has left cannot be asked. " + denied.getMessage());
-        return ExitCodes.DENIED;
+        return highestExitCode();
     }
 
-    private int eraseNamed(Hosts hosts) {
-        List<String> shards = hosts.placement().groups().values().stream()
-                .map(GroupStatus::spec)
-                .filter(spec -> spec.name().equals(group()) && spec.shards() > 1)
-                .limit(1)
-                .flatMap(spec -> spec.groupNames().stream())
-                .toList();
-        if (!shards.isEmpty()) {
-            return erase(hosts, shards, Scope.HOSTS);
+    /** If the catalog has no leader, the command fails, but the groups that are known are still erased. */
+    private Placement latestPlacement(Hosts hosts) {
+        try {
+            return await(ClusterErasure.latestPlacement(hosts.admin()));
+        } catch (RaftException failure) {
+            report(failure, label(HostAdmin.CATALOG_GROUP) + failure.getMessage());
+            exitCodes.merge(HostAdmin.CATALOG_GROUP, exitCode(failure), Math::max);
+            return hosts.placement();
         }
-        return connected(ANY_BYTES, client -> {
-            await(client.admin().members());
-            String name = nameOf(clusterIdOf(client), hosts);
-            clients.put(name, client);
-            return erase(hosts, List.of(name), Scope.HOSTS);
+    }
+
+    private void leaveDeletedGroupsToTheHosts(Placement before, Placement now) {
+        before.groups().forEach((name, group) -> {
+            GroupStatus present = now.groups().get(name);
+            if (present == null || !present.id().equals(group.id())) {
+                tell(label(name) + "it was deleted meanwhile, so the hosts erase it");
+                exitCodes.remove(name);
+                failed.remove(name);
+            }
         });
     }
 
-    /** The hosts know the main group by its own name. */
-    private String nameOf(@Nullable String clusterId, Hosts hosts) {
-        return hosts.placement().groups().values().stream()
-                .filter(group -> group.clusterId()
-                        .filter(id -> id.toString().equals(clusterId))
-                        .isPresent())
-                .map(group -> group.id().name())
-                .findFirst()
-                .orElse(group());
+    /** A copy may move from one group to another, so all are counted first. */
+    private void erase(List<String> groups, Connection connection) {
+        groups.forEach(group -> attempt(group, name -> connection.use(name, client -> countCopies(name, client))));
+        groups.stream()
+                .filter(reports::containsKey)
+                .forEach(group -> attempt(group, name -> connection.use(name, client -> erase(name, client))));
     }
 
-    private int erase(Hosts hosts, List<String> groups, Scope scope) {
-        clients.put(HostAdmin.CATALOG_GROUP, hosts.members());
-        return erase(
-                group -> clients.computeIfAbsent(group, name -> hosts.client().group(name, ANY_BYTES)), groups, scope);
-    }
-
-    private int erase(Function<String, RaftClient<?, ?, ?>> clientOf, List<String> groups, Scope scope) {
-        int exitCode = withEach(groups, group -> {
-            RaftClient<?, ?, ?> client = clientOf.apply(group);
-            reports.put(
-                    group,
-                    reportOf(client, await(ClusterErasure.members(client.admin())))
-                            .groups()
-                            .get(0));
-            return ExitCodes.DONE;
-        });
-        for (ClusterErasure.Step step : ClusterErasure.of(
-                        group -> clientOf.apply(group).admin(), List.copyOf(reports.keySet()), scope)
-                .toIterable()) {
-            exitCode = Math.max(exitCode, print(step));
+    private void attempt(String group, ToIntFunction<String> work) {
+        int exitCode;
+        try {
+            exitCode = work.applyAsInt(group);
+        } catch (RaftException failure) {
+            report(failure, (group.equals(group()) ? "" : label(group)) + failure.getMessage());
+            exitCode = exitCode(failure);
         }
-        RemainingCopy.OUTSIDE.forEach(this::print);
-        return exitCode;
+        exitCodes.merge(group, exitCode, Math::max);
+    }
+
+    private int highestExitCode() {
+        return exitCodes.values().stream().reduce(ExitCodes.DONE, Math::max);
+    }
+
+    private int countCopies(String group, RaftClient<?, ?, ?> client) {
+        ClusterReport report = reportOf(client, await(ClusterErasure.members(client.admin())));
+        reports.put(group, report.groups().get(0));
+        return ExitCodes.DONE;
+    }
+
+    private int erase(String group, RaftClient<?, ?, ?> client) {
+        return ClusterErasure.of(group, client.admin())
+                .toStream()
+                .mapToInt(this::print)
+                .reduce(ExitCodes.DONE, Math::max);
     }
 
     /** Returns the exit code that this step causes. */
@@ -167,13 +183,16 @@ public final class EraseCommand extends ConnectedCommand {
         if (result.erased()) {
             return ExitCodes.DONE;
         }
-        failed.add(member);
+        // The leftovers of a leader may be on other hosts.
+        if (erasure == null || erasure.members().isEmpty()) {
+            failed.computeIfAbsent(answer.group(), group -> new ArrayList<>()).add(member);
+        }
         RaftException failure = answer.failure();
         return failure == null ? ExitCodes.REFUSED : exitCode(failure);
     }
 
     private boolean isOfHosts(String group) {
-        return group.equals(HostAdmin.CATALOG_GROUP) && !reports.containsKey(group);
+        return group.equals(HostAdmin.CATALOG_GROUP) && !isGroupGiven();
     }
 
     private String label(String group) {

@@ -52,6 +52,10 @@ record RemainingCopy(
         if (report != null && report.runsService()) {
             copies.addAll(ofService(group, report));
         }
+        if (report != null && report.figures().containsKey("copies expired-rows")) {
+            copies.add(new RemainingCopy(
+                    group, "rows that have expired", null, "the group has deleted them in steps" + pauseOf(report)));
+        }
         // Only the leader's figures are sure to cover all commands that were acknowledged.
         if (report == null
                 || report.replicas().stream()
@@ -62,9 +66,16 @@ record RemainingCopy(
         return copies;
     }
 
+    /** Nothing expires in a pause. */
+    private static String pauseOf(ClusterReport.Group report) {
+        return report.runsService() && report.figures().containsKey("paused")
+                ? ", which does not happen while the service is paused"
+                : "";
+    }
+
     private static List<RemainingCopy> ofService(String group, ClusterReport.Group report) {
         List<RemainingCopy> copies = new ArrayList<>();
-        copies.addAll(ofKeys(group, report.figuresOf("copies")));
+        copies.addAll(ofKeys(group, report.figuresOf("copies"), pauseOf(report)));
         report.figuresOf("backlog").forEach((consumer, count) -> {
             if (count > 0) {
                 copies.add(new RemainingCopy(
@@ -99,7 +110,7 @@ record RemainingCopy(
         return copies;
     }
 
-    private static List<RemainingCopy> ofKeys(String group, Map<String, Long> figures) {
+    private static List<RemainingCopy> ofKeys(String group, Map<String, Long> figures, String pause) {
         List<RemainingCopy> copies = new ArrayList<>();
         String retention = Duration.ofMillis(figures.getOrDefault("key-millis", 0L))
                 .toString()
@@ -111,7 +122,7 @@ record RemainingCopy(
                     group,
                     "results under idempotency keys",
                     ClusterReport.size(keyBytes),
-                    "their retention of " + retention + " ends"));
+                    "their retention of " + retention + " ends" + pause));
         }
         long pinnedBytes = figures.getOrDefault("pinned-key-bytes", 0L);
         if (pinnedBytes > 0) {
@@ -121,7 +132,8 @@ record RemainingCopy(
                     ClusterReport.size(pinnedBytes),
                     retention + " after this group knows that the event and all earlier ones are finished. Of another"
                             + " group's events, it learns that only from a command for a much later one, so those"
-                            + " results may stay for ever"));
+                            + " results may stay for ever"
+                            + (pause.isEmpty() ? "" : ". No retention ends while the service is paused")));
         }
         return copies;
     }

@@ -26,6 +26,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
 import java.util.stream.Stream;
@@ -182,9 +183,10 @@ public final class SimHostDirectory {
         }
 
         @Override
-        public List<GroupDirectory> groupDirectories() {
+        public List<GroupDirectory> groupDirectories(Set<GroupId> known) {
             return Stream.concat(
                             groups.keySet().stream()
+                                    .filter(id -> !known.contains(id))
                                     .map(id -> new GroupDirectory("groups/" + id, Optional.of(id), id.name())),
                             imports.keySet().stream()
                                     .map(name -> new GroupDirectory("import/" + name, Optional.empty(), name)))

@@ -74,7 +74,7 @@ class ErasedChangesTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void laterWatchGetsNoEarlierChange(boolean hasTopic) {
-        assertThat(erase().hasDroppedChanges()).isTrue();
+        assertThat(erase().isComplete()).isTrue();
 
         watch(fromStart(hasTopic), Duration.ZERO);
         addOneMore();

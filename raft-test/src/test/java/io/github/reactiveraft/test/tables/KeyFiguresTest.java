@@ -8,21 +8,26 @@ import io.github.reactiveraft.tables.DurableConsumer;
 import io.github.reactiveraft.tables.Service;
 import io.github.reactiveraft.tables.ServiceClient;
 import io.github.reactiveraft.tables.ServiceMessage;
+import io.github.reactiveraft.tables.Table;
 import io.github.reactiveraft.test.RaftCluster;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import reactor.core.Disposable;
 import reactor.core.publisher.Sinks;
 
-/** The figures from which an erasure tells which results a service keeps under keys. */
+/** The figures from which an erasure tells what a service keeps beside its visible rows. */
 class KeyFiguresTest {
 
     private static final Duration RETENTION = Duration.ofMinutes(1);
     private static final String PINNED = "copies pinned-key-bytes";
+    private static final String EXPIRED = "copies expired-rows";
     private static final String RETAINED = "copies key-bytes";
     private static final DurableConsumer<Ordered> MAILER = DurableConsumer.of("mailer", Ordered.class);
+
+    private static final Table<Integer, String> OFFERS = Table.of("offers", Integer.class, String.class);
 
     record Order() implements Command<Void> {}
 
@@ -30,9 +35,15 @@ class KeyFiguresTest {
 
     record Confirm() implements Command<String> {}
 
+    record Fill() implements Command<Void> {}
+
     private final Service service = Service.named("shop")
             .idempotencyKeyRetention(RETENTION)
             .consumer(MAILER)
+            .table(OFFERS)
+            .voidCommand(
+                    Fill.class,
+                    (fill, tx) -> IntStream.range(0, 5_000).forEach(key -> tx.put(OFFERS, key, "", RETENTION)))
             .voidCommand(Order.class, (order, tx) -> tx.emit(new Ordered()))
             .command(Confirm.class, (confirm, tx) -> "an address")
             .build();
@@ -66,6 +77,23 @@ class KeyFiguresTest {
         cluster.advance(RETENTION);
         assertThat(most(PINNED) + most(RETAINED)).isZero();
         worker.dispose();
+    }
+
+    @Test
+    void expiredRowsAreToldUntilTheLastPortionIsDeleted() {
+        ServiceClient client = ServiceClient.of(cluster.backgroundClient("seller"), cluster.scheduler());
+        cluster.drive(client.submit(new Fill())).block();
+        assertThat(most(EXPIRED)).isZero();
+
+        cluster.advance(RETENTION.minusSeconds(1));
+        for (int millis = 0; millis < 3_000 && most(EXPIRED) == 0; millis++) {
+            cluster.advance(Duration.ofMillis(1));
+        }
+        assertThat(most(EXPIRED)).isPositive();
+        assertThat(most("bytes table offers")).isPositive();
+
+        cluster.advance(RETENTION);
+        assertThat(most(EXPIRED) + most("bytes table offers")).isZero();
     }
 
     private long most(String figure) {

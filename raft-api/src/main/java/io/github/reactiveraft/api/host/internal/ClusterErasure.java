@@ -8,54 +8,27 @@ import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftStatus;
 import io.github.reactiveraft.api.Role;
 import io.github.reactiveraft.api.host.HostAdmin;
+import io.github.reactiveraft.api.host.Placement;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.SortedSet;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /**
- * One erasure of some groups, on all their members and then on all hosts (ADR 0088). The removed data is gone if no
- * step {@link Step#hasFailed has failed}.
+ * The erasure of a group on all its members (ADR 0088). The removed data is gone if no step {@link Step#hasFailed has
+ * failed}.
  */
 public final class ClusterErasure {
 
-    /** How often a group is erased at most while its leader, its members or its hosts keep changing. */
+    /** How often a group is erased at most while its leader or its members keep changing. */
     private static final int MAX_ROUNDS = 3;
 
-    private static final String CATALOG = HostAdmin.CATALOG_GROUP;
+    private final String group;
+    private final RaftAdmin admin;
 
-    private final Function<String, RaftAdmin> admins;
-    private final List<String> groups;
-    private final Scope scope;
-
-    /** The members that have erased, of each group for which all of them have. */
-    private final Map<String, Set<NodeId>> erased = new TreeMap<>();
-
-    /** The groups that a host has a replica of, although that has not erased. */
-    private final SortedSet<String> missed = new TreeSet<>();
-
-    /** How often the hosts were asked. */
-    private int round;
-
-    /** What is erased beside the members of the groups. */
-    public enum Scope {
-        /** Nothing, because these are single nodes. */
-        MEMBERS,
-        /** What the hosts have of these groups. */
-        HOSTS,
-        /** What the hosts have of any group, also of one that was deleted. */
-        CLUSTER
-    }
-
-    /** Something that has happened to a group. The steps of the catalog's group stand for the hosts. */
+    /** Something that has happened to a group. */
     public sealed interface Step {
 
         default boolean hasFailed() {
@@ -107,21 +80,33 @@ public final class ClusterErasure {
         static Lineup of(List<MemberStatus> members) {
             return new Lineup(members.stream().map(MemberStatus::node).toList(), ledTerm(members.get(0)));
         }
+
+        /** A member that has come and gone again meanwhile was asked by nobody. */
+        boolean includesAllNamedIn(List<Answered> answers) {
+            return answers.stream()
+                    .map(Answered::erasure)
+                    .allMatch(erasure -> erasure != null && members.containsAll(erasure.members()));
+        }
     }
 
-    private ClusterErasure(Function<String, RaftAdmin> admins, List<String> groups, Scope scope) {
-        this.admins = admins;
-        this.groups = groups;
-        this.scope = scope;
+    private ClusterErasure(String group, RaftAdmin admin) {
+        this.group = group;
+        this.admin = admin;
     }
 
     /**
-     * Erases one member after the other, and goes on after failures, which are steps too.
-     *
-     * @param admins by the name of a group; on hosts, also for the catalog
+     * Erases one member after the other, and goes on after failures, which are steps too. The erasure of the catalog
+     * covers the groups that were deleted before it.
      */
-    public static Flux<Step> of(Function<String, RaftAdmin> admins, List<String> groups, Scope scope) {
-        return Flux.defer(() -> new ClusterErasure(admins, groups, scope).eraseAll(groups));
+    public static Flux<Step> of(String group, RaftAdmin admin) {
+        return members(admin)
+                .flatMapMany(members -> new ClusterErasure(group, admin).erase(members, 1))
+                .onErrorResume(RaftException.class, failure -> Mono.just(new Aborted(group, failure)));
+    }
+
+    /** A placement with all groups that were created before. {@link HostAdmin#placement} may give an outdated one. */
+    public static Mono<Placement> latestPlacement(HostAdmin hosts) {
+        return hosts.awaitBalance().next();
     }
 
     /** The members of a group, with the leader first. It waits for a leader. */
@@ -143,119 +128,57 @@ public final class ClusterErasure {
                 .orElse(0L);
     }
 
-    /** The hosts come last, because a replica may leave one at any time before it has erased. */
-    private Flux<Step> eraseAll(List<String> some) {
-        round++;
-        Flux<Step> ofMembers = Flux.fromIterable(some).concatMap(this::erase, 0);
-        return scope == Scope.MEMBERS
-                ? ofMembers
-                : ofMembers.concatWith(erase(CATALOG)).concatWith(Flux.defer(this::eraseMissed));
-    }
-
-    private Flux<Step> eraseMissed() {
-        List<String> again = List.copyOf(missed);
-        missed.clear();
-        if (round == MAX_ROUNDS || again.isEmpty()) {
-            return Flux.fromIterable(again).map(group -> new Aborted(group, keepsChanging()));
-        }
-        return Flux.fromIterable(again).<Step>map(Repeated::new).concatWith(eraseAll(again));
-    }
-
-    private Flux<Step> erase(String group) {
-        return Flux.defer(() -> {
-                    erased.remove(group);
-                    return members(admins.apply(group)).flatMapMany(members -> erase(group, members, 1));
-                })
-                .onErrorResume(RaftException.class, failure -> Mono.just(new Aborted(group, failure)));
-    }
-
     /**
      * A leader sends its files to members that are behind. So it erases first, and all erase again if another member
      * has led meanwhile.
      */
-    private Flux<Step> erase(String group, List<MemberStatus> members, int attempt) {
+    private Flux<Step> erase(List<MemberStatus> members, int round) {
         List<Answered> answers = new ArrayList<>();
         return Flux.fromIterable(members)
                 .concatMap(
                         member -> Flux.<Step>just(new Begun(group, member.node()))
                                 .filter(begun -> member.isReachable())
-                                .concatWith(ask(group, member).doOnNext(answers::add)),
+                                .concatWith(ask(member).doOnNext(answers::add)),
                         0)
-                .concatWith(members(admins.apply(group)).flatMapMany(after -> {
+                .concatWith(members(admin).flatMapMany(after -> {
                     Lineup before = Lineup.of(members);
-                    if (answers.stream().anyMatch(Step::hasFailed)) {
-                        return ended(group, answers);
-                    } else if (before.term() > 0 && Lineup.of(after).equals(before)) {
-                        erased.put(group, new TreeSet<>(before.members()));
-                        return ended(group, answers);
+                    boolean isStable =
+                            before.term() > 0 && Lineup.of(after).equals(before) && before.includesAllNamedIn(answers);
+                    if (isStable || answers.stream().anyMatch(Step::hasFailed)) {
+                        return ended(answers);
                     }
-                    return attempt == MAX_ROUNDS
-                            ? Mono.error(keepsChanging())
-                            : erase(group, after, attempt + 1).startWith(new Repeated(group));
+                    return round == MAX_ROUNDS
+                            ? Mono.error(new RaftException.Rejected(
+                                    "The leader or the members keep changing: wait until that has ended", null))
+                            : erase(after, round + 1).startWith(new Repeated(group));
                 }));
     }
 
-    private static Mono<Step> ended(String group, List<Answered> answers) {
+    private Mono<Step> ended(List<Answered> answers) {
         return Flux.fromIterable(answers)
                 .mapNotNull(Answered::erasure)
                 .collectList()
                 .map(erasures -> new Ended(group, erasures));
     }
 
-    private static RaftException keepsChanging() {
-        return new RaftException.Rejected("The leader or the members keep changing: wait until that has ended", null);
-    }
-
-    private Mono<Answered> ask(String group, MemberStatus member) {
+    private Mono<Answered> ask(MemberStatus member) {
         Mono<Erasure> answer = member.isReachable()
-                ? admins.apply(group).erase(member.node())
+                ? admin.erase(member.node())
                 : Mono.error(new RaftException.Unavailable(
                         "It does not answer: start it, or remove it and delete its directory"));
-        return answer.doOnNext(erasure -> noteMissed(member.node(), erasure))
-                .map(erasure ->
-                        new Answered(group, member.node(), erasure, null, withRisk(group, member, problemsOf(erasure))))
+        return answer.map(erasure -> new Answered(group, member.node(), erasure, null, erasure.leftovers()))
                 .onErrorResume(
                         RaftException.class,
                         failure -> failure instanceof RaftException.Denied
                                 ? Mono.error(failure)
-                                : Mono.just(new Answered(
-                                        group,
-                                        member.node(),
-                                        null,
-                                        failure,
-                                        withRisk(group, member, List.of(String.valueOf(failure.getMessage()))))));
+                                : Mono.just(failed(member, failure)));
     }
 
-    /** A replica that has left its group runs on until the catalog says so, and one that joins may be an old one. */
-    private void noteMissed(NodeId host, Erasure erasure) {
-        erasure.hostGroups().forEach((group, strays) -> {
-            Set<NodeId> members = erased.get(group);
-            // The list of all groups may have come from a host that was behind.
-            boolean isMissed = scope == Scope.CLUSTER && round == 1 && !groups.contains(group);
-            if (strays.isEmpty() && (members == null ? isMissed : !members.contains(host))) {
-                missed.add(group);
-            }
-        });
-    }
-
-    private List<String> problemsOf(Erasure erasure) {
-        List<String> problems = new ArrayList<>(erasure.leftovers());
-        erasure.hostGroups().forEach((group, directories) -> {
-            if (scope == Scope.CLUSTER || group.isEmpty() || groups.contains(group)) {
-                problems.addAll(directories);
-            }
-        });
-        if (!erasure.hasDroppedChanges()) {
-            problems.add("Its release keeps removed data for watches, and in the journal of a host: upgrade it");
-        }
-        return problems;
-    }
-
-    private static List<String> withRisk(String group, MemberStatus member, List<String> problems) {
-        List<String> all = new ArrayList<>(problems);
-        if (!problems.isEmpty() && ledTerm(member) > 0 && !group.equals(CATALOG)) {
-            all.add("It leads, so it may send its files to members that have erased theirs");
-        }
-        return List.copyOf(all);
+    private Answered failed(MemberStatus member, RaftException failure) {
+        String why = String.valueOf(failure.getMessage());
+        List<String> problems = ledTerm(member) > 0 && !group.equals(HostAdmin.CATALOG_GROUP)
+                ? List.of(why, "It leads, so it may send its files to members that have erased theirs")
+                : List.of(why);
+        return new Answered(group, member.node(), null, failure, problems);
     }
 }

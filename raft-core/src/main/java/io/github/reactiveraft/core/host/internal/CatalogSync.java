@@ -81,7 +81,7 @@ final class CatalogSync {
      * This host's catalog, once it has all that was committed before the subscription. A read could be answered by the
      * leader alone.
      */
-    private Mono<Catalog> latest() {
+    Mono<Catalog> latest() {
         return node.read(CatalogMachine.VERSION)
                 .map(Long::parseLong)
                 .mapNotNull(version -> catalog.get().version() >= version ? catalog.get() : null);

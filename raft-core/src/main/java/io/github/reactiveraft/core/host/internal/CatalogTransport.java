@@ -150,10 +150,12 @@ public final class CatalogTransport implements RaftTransport {
 
         @Override
         public Mono<RaftResponse> receive(Sender from, PeerMessage message) {
-            if (message.type() != HeartbeatCodec.TYPE) {
+            if (message.type() != HeartbeatCodec.TYPE && message.type() != ErasureMessages.TYPE) {
                 return catalog.receive(from, message);
             }
-            return Mono.defer(() -> running().answer(from.node(), HeartbeatCodec.request(message.payload())))
+            return Mono.defer(() -> message.type() == HeartbeatCodec.TYPE
+                            ? running().answer(from.node(), HeartbeatCodec.request(message.payload()))
+                            : running().answer(ErasureMessages.request(message.payload())))
                     .onErrorResume(
                             IllegalArgumentException.class, malformed -> refuse(Refused.Reason.MALFORMED, malformed))
                     .onErrorResume(RaftException.class, starting -> refuse(Refused.Reason.NOT_RUNNING, starting));

@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -101,14 +102,14 @@ public final class HostDirectory implements JournalStorage {
     }
 
     @Override
-    public List<GroupDirectory> groupDirectories() throws IOException {
+    public List<GroupDirectory> groupDirectories(Set<GroupId> known) throws IOException {
         List<GroupDirectory> found = new ArrayList<>();
         for (Disk directory : replicaDirectories()) {
             Path path = Path.of(directory.locate(""));
             String name = String.valueOf(path.getFileName());
             Optional<GroupId> id = GroupId.tryParse(name.replaceFirst(Pattern.quote(DELETED) + "$", ""))
                     .filter(any -> groups.equals(path.getParent()));
-            if (!name.equals(OF_FILE_SYSTEM) && !isEmpty(path)) {
+            if (id.filter(known::contains).isEmpty() && !name.equals(OF_FILE_SYSTEM) && !isEmpty(path)) {
                 String group =
                         ownerOf(directory).or(() -> id.map(GroupId::name)).orElse("");
                 found.add(new GroupDirectory(path.toString(), id, group));

@@ -13,46 +13,88 @@ import io.github.reactiveraft.core.storage.internal.journal.JournalStorage.Group
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.DirectoryIteratorException;
-import java.util.ArrayList;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import reactor.core.publisher.Mono;
 
 /**
- * Erases what a host has outside of its running replicas: its journals, and the replicas that have left it. It only
- * waits until the usual rules have deleted those, and names all directories that remain (ADR 0088). On the host's loop.
+ * Erases what a host has outside of the members that run on it: its journals, and the replicas that have left it. It
+ * only waits until the usual rules have deleted those, and emits a sentence for whatever remains (ADR 0088). On the
+ * host's loop.
  *
  * @param slots a live view of all replicas
- * @param catalog has everything that was committed before the erasure
  */
-record HostErasure(HostParts parts, HostLoop loop, Collection<ReplicaSlot> slots, Supplier<Catalog> catalog) {
+record HostErasure(
+        HostParts parts, HostLoop loop, Collection<ReplicaSlot> slots, Supplier<Catalog> catalog, Adoption adoption) {
 
     /** In election timeouts: the longest wait for replicas to be deleted, and then for the journals. */
-    private static final int WAIT_TIMEOUTS = 30;
+    static final int WAIT_TIMEOUTS = 30;
 
     private interface FileWork<T> {
         T call() throws IOException;
     }
 
-    /** Adds the host's part to the erasure of its replica of the catalog. */
-    Mono<Erasure> complete(Erasure ofCatalog) {
-        return awaitUntil(Mono.fromSupplier(() -> slots.stream().anyMatch(this::isChanging)), isChanging -> !isChanging)
-                .then(Mono.justOrEmpty(parts.journal()).flatMap(this::eraseJournals))
-                .defaultIfEmpty(List.of())
-                .zipWhen(journals -> directories(), ofCatalog::withHost);
+    /** Returns a copy with further leftovers. */
+    static Erasure extended(Erasure erasure, List<String> leftovers) {
+        return Erasure.of(erasure.index(), both(erasure.leftovers(), leftovers))
+                .withStoredResults(
+                        erasure.sessionsWithResults(), erasure.resultsExpireAt().orElse(Instant.EPOCH));
     }
 
-    /** Whether the replica is being started, or is about to be deleted. */
-    private boolean isChanging(ReplicaSlot slot) {
-        return slot.isBusy || (!isHeld(slot) && catalog.get().hasHad(slot.id));
+    /** Of all groups. Call it when the catalog has caught up: replicas that leave later are not waited for. */
+    Mono<List<String>> ofFormerReplicas() {
+        List<ReplicaSlot> former = slots.stream().filter(slot -> !isHeld(slot)).toList();
+        Mono<List<ReplicaSlot>> remaining = Mono.fromSupplier(() -> former.stream()
+                .filter(slot -> slots.contains(slot) && !isHeld(slot))
+                .toList());
+        return awaitUntil(
+                        remaining,
+                        left -> left.stream().noneMatch(slot -> catalog.get().hasHad(slot.id)))
+                .zipWhen(left -> outsideOfReplicas(group -> true), (left, rest) -> both(describe(left), rest));
+    }
+
+    /** Of a group of which this host is no member. It does not wait for a replica, which may become one. */
+    Mono<ErasureMessages.Answer> ofGroup(String name) {
+        List<ReplicaSlot> present = slots.stream()
+                .filter(slot -> slot.id.name().equals(name) && (slot.hasDirectory || !isHeld(slot)))
+                .toList();
+        return present.isEmpty()
+                ? outsideOfReplicas(group -> group.isEmpty() || group.equals(name))
+                        .map(leftovers -> new ErasureMessages.Answer(false, leftovers))
+                : Mono.just(new ErasureMessages.Answer(true, describe(present)));
+    }
+
+    /** Those that may have the data of any group. */
+    Mono<List<String>> directoriesWithoutOwner() {
+        return strayDirectories(String::isEmpty);
+    }
+
+    private static List<String> describe(List<ReplicaSlot> slots) {
+        return slots.stream()
+                .map(slot -> "The directory " + slot.id + " has a replica that is no member, and is not deleted yet:"
+                        + " see 'raft diagnose', and erase again later")
+                .toList();
+    }
+
+    /** After the replicas, because a journal stays for as long as one of them may need it. */
+    private Mono<List<String>> outsideOfReplicas(Predicate<String> isCovered) {
+        List<String> ofNode = adoption.awaited().stream().toList();
+        return Mono.justOrEmpty(parts.journal())
+                .flatMap(this::eraseJournals)
+                .defaultIfEmpty(List.of())
+                .zipWhen(journals -> strayDirectories(isCovered), HostErasure::both)
+                .map(leftovers -> both(ofNode, leftovers));
+    }
+
+    private static List<String> both(List<String> first, List<String> second) {
+        return Stream.concat(first.stream(), second.stream()).toList();
     }
 
     private boolean isHeld(ReplicaSlot slot) {
@@ -71,38 +113,17 @@ record HostErasure(HostParts parts, HostLoop loop, Collection<ReplicaSlot> slots
     }
 
     /** A directory that a replica has had at either end of the listing is no stray one. */
-    private Mono<Map<String, List<String>>> directories() {
+    private Mono<List<String>> strayDirectories(Predicate<String> isCovered) {
         Set<GroupId> before = ids();
         return onIo(() -> parts.storage() instanceof JournalStorage files
-                        ? files.groupDirectories()
+                        ? files.groupDirectories(before)
                         : List.<GroupDirectory>of())
-                .map(listed -> describe(listed, before));
-    }
-
-    private Map<String, List<String>> describe(List<GroupDirectory> listed, Set<GroupId> before) {
-        Set<GroupId> now = ids();
-        Map<String, List<String>> groups = new TreeMap<>();
-        for (ReplicaSlot slot : slots) {
-            if (!slot.hasDirectory && listed.stream().noneMatch(one -> one.id().equals(Optional.of(slot.id)))) {
-                continue;
-            }
-            List<String> sentences = groups.computeIfAbsent(slot.id.name(), name -> new ArrayList<>());
-            if (slot.replica == null || !isHeld(slot)) {
-                sentences.add("The directory " + slot.id + " has a replica that does not run, or is not deleted yet:"
-                        + " see 'raft diagnose', and erase again later");
-            }
-        }
-        for (GroupDirectory directory : listed) {
-            if (directory
-                    .id()
-                    .filter(id -> before.contains(id) || now.contains(id))
-                    .isEmpty()) {
-                groups.computeIfAbsent(directory.group(), name -> new ArrayList<>())
-                        .add(directory.path()
-                                + " is a directory that no replica runs on: delete it if nothing needs it");
-            }
-        }
-        return groups;
+                .map(listed -> listed.stream()
+                        .filter(directory -> isCovered.test(directory.group())
+                                && directory.id().filter(ids()::contains).isEmpty())
+                        .map(directory -> directory.path()
+                                + " is a directory that no replica runs on: delete it if nothing needs it")
+                        .toList());
     }
 
     private Set<GroupId> ids() {
@@ -110,7 +131,7 @@ record HostErasure(HostParts parts, HostLoop loop, Collection<ReplicaSlot> slots
     }
 
     /** Emits the first value that is wanted, or the last one before the timeout. */
-    private <T> Mono<T> awaitUntil(Mono<T> look, Predicate<T> isWanted) {
+    <T> Mono<T> awaitUntil(Mono<T> look, Predicate<T> isWanted) {
         Mono<T> later = Mono.delay(parts.timing().heartbeat(), loop.scheduler()).then(look);
         return look.concatWith(later.repeat(parts.ticks(WAIT_TIMEOUTS)))
                 .takeUntil(isWanted)

@@ -1,5 +1,6 @@
 package io.github.reactiveraft.core.host.internal;
 
+import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.Codecs;
 import io.github.reactiveraft.api.Erasure;
 import io.github.reactiveraft.api.Health;
@@ -35,6 +36,7 @@ import io.github.reactiveraft.core.host.internal.replica.HostedReplica;
 import io.github.reactiveraft.core.protocol.RaftView;
 import io.github.reactiveraft.core.runtime.IoLane;
 import io.github.reactiveraft.core.runtime.RunningNode;
+import io.github.reactiveraft.core.runtime.internal.forwarding.ForwardedAnswers;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.group.OneWayPeers;
 import io.github.reactiveraft.core.runtime.internal.leadership.Succession;
@@ -43,6 +45,7 @@ import io.github.reactiveraft.core.storage.internal.journal.HostJournal;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import reactor.core.Disposable;
 import reactor.core.Disposables;
@@ -67,6 +70,7 @@ public final class HostRuntime implements RaftHost {
     private final HostReadiness readiness;
     private final HostProblems problems;
     private final SyncSchedule schedule;
+    private final HostErasure erasure;
     private final CatalogClient client;
     private final Succession succession;
     private final Sinks.Many<ClusterView> views = Sinks.many().replay().latest();
@@ -95,7 +99,7 @@ public final class HostRuntime implements RaftHost {
                 loop,
                 budgets,
                 heaps,
-                new HostedReplica.Shared(oneWay, context.speed(), succession),
+                new HostedReplica.Shared(oneWay, context.speed(), succession, this::erase),
                 found.groups());
         heartbeats = new HostHeartbeats(
                 parts, loop, replicas.running(), heaps, oneWay, context.random().nextLong(1, Long.MAX_VALUE / 2));
@@ -104,6 +108,7 @@ public final class HostRuntime implements RaftHost {
         readiness = new HostReadiness(parts, loop, node, sync, replicas);
         problems = new HostProblems(parts, node, replicas, readiness, adoption);
         schedule = new SyncSchedule(parts, loop, replicas, readiness);
+        erasure = new HostErasure(parts, loop, replicas.slots(), machine::catalog, adoption);
         node.control()
                 .reporter()
                 .include(
@@ -245,17 +250,34 @@ public final class HostRuntime implements RaftHost {
 
     /** On the host's loop. */
     Mono<Erasure> erase(Erasure ofCatalog) {
-        return new HostErasure(parts, loop, replicas.slots(), machine::catalog).complete(ofCatalog);
+        return erasure.ofFormerReplicas().map(leftovers -> HostErasure.extended(ofCatalog, leftovers));
+    }
+
+    private Mono<Erasure> erase(HostedReplica replica, Erasure own) {
+        return onLoop(() -> new GroupErasure(erasure, catalogLoop::view, sync, heartbeats, replica).complete(own));
+    }
+
+    Mono<RaftResponse> answer(ErasureMessages.Request request) {
+        return ifOwn(
+                request.cluster(),
+                ForwardedAnswers.answer(
+                        onLoop(() -> erasure.ofGroup(request.group())).map(ErasureMessages::encode)));
     }
 
     Mono<RaftResponse> answer(NodeId host, HeartbeatCodec.Request request) {
-        if (node.clusterIdentity()
-                .filter(own -> own.id().equals(request.cluster()))
-                .isEmpty()) {
-            return Mono.just(
-                    new Refused(Refused.Reason.CLUSTER, id() + " does not belong to cluster " + request.cluster()));
-        }
-        return Mono.create(sink -> catalogLoop.execute(() -> sink.success(heartbeats.answer(host, request))));
+        return ifOwn(
+                request.cluster(),
+                Mono.create(sink -> catalogLoop.execute(() -> sink.success(heartbeats.answer(host, request)))));
+    }
+
+    private Mono<RaftResponse> ifOwn(ClusterId cluster, Mono<RaftResponse> answer) {
+        return node.clusterIdentity().filter(own -> own.id().equals(cluster)).isPresent()
+                ? answer
+                : Mono.just(new Refused(Refused.Reason.CLUSTER, id() + " does not belong to cluster " + cluster));
+    }
+
+    private <T> Mono<T> onLoop(Supplier<Mono<T>> work) {
+        return catalogLoop.call(work).flatMap(begun -> begun);
     }
 
     void gone(Sender host) {

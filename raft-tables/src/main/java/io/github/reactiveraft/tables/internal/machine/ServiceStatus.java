@@ -161,7 +161,18 @@ record ServiceStatus(ServiceState state, int version, Supplier<String> whyComman
                         .flatMap(element -> Schema.tableOf(element).stream())
                         .mapToLong(table -> state.data(table).size())
                         .sum());
+        if (hasExpiredRows()) {
+            copies.put("copies expired-rows", 1L);
+        }
         return copies;
+    }
+
+    /** No read shows them, but they stay in the state until their portion is deleted. */
+    private boolean hasExpiredRows() {
+        return state.binding().tableNames().stream()
+                .filter(name ->
+                        OwnTables.ALL.stream().noneMatch(own -> own.name().equals(name)))
+                .anyMatch(name -> state.data(name).nextExpiry() <= state.expiredUpTo());
     }
 
     private long bytes(Table<?, ?> table) {

@@ -37,7 +37,7 @@ public final class OwnTables {
     /** Which rows commands have written since a migration has failed for some. */
     public static final Table<byte[], byte[]> WRITTEN = Table.of("raft-written", byte[].class, byte[].class);
 
-    static final List<Table<?, ?>> ALL =
+    public static final List<Table<?, ?>> ALL =
             List.of(TIMERS, LEASES, FAILED, OUTCOMES, DELIVERED, KEYS, PINNED_KEYS, WRITTEN);
 
     private OwnTables() {}

@@ -2,18 +2,22 @@ package io.github.reactiveraft.transport.rsocket.compat;
 
 import io.github.reactiveraft.api.Change;
 import io.github.reactiveraft.api.CommandVersions;
+import io.github.reactiveraft.api.Erasure;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.WatchPosition;
 import io.github.reactiveraft.api.internal.compat.ReleasedTexts;
 import io.github.reactiveraft.api.model.Bytes;
+import io.github.reactiveraft.api.session.Fields;
 import io.github.reactiveraft.transport.rsocket.internal.wire.ClientErrors;
 import io.github.reactiveraft.transport.rsocket.internal.wire.ClientRequest;
+import io.github.reactiveraft.transport.rsocket.internal.wire.ErasureCodec;
 import io.github.reactiveraft.transport.rsocket.internal.wire.PositionCodec;
+import java.util.Set;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.util.function.Tuple2;
 
-/** What a remote client does for members of releases 0.1 and 0.2. A prefix is the start of the client's routes. */
+/** What a remote client does for members of earlier releases. A prefix is the start of the client's routes. */
 public final class OlderMembers {
 
     private OlderMembers() {}
@@ -39,6 +43,20 @@ public final class OlderMembers {
     /** A member of release 0.1 does not know the route. While there is one, no other version is in force. */
     public static Mono<CommandVersions> orFirstVersion(Mono<CommandVersions> told, String prefix) {
         return told.onErrorReturn(failure -> ClientErrors.isUnknownRoute(failure, prefix), CommandVersions.parse("1"));
+    }
+
+    /**
+     * Decodes an answer like {@link ErasureCodec#decode}, or one of release 0.6, whose first line has three fields.
+     * Such a member keeps its changes for watches, and asks no other host.
+     */
+    public static Erasure anyErasure(String text) {
+        String first = text.lines().findFirst().orElse("");
+        if (first.split(" ", -1).length != 3) {
+            return ErasureCodec.decode(text);
+        }
+        String leftover = "Its release keeps removed data for watches, and in the journal of a host: upgrade it";
+        return ErasureCodec.decode(Fields.line(first, Set.of()) + text.substring(first.length()) + "\n"
+                + Fields.line("leftover", Fields.escape(leftover)));
     }
 
     /** A node that does not know a route lists those that it knows. */

@@ -1,13 +1,17 @@
 package io.github.reactiveraft.test.chaos;
 
+import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.tables.Command;
 import io.github.reactiveraft.tables.Service;
 import io.github.reactiveraft.tables.ServiceClient;
+import io.github.reactiveraft.tables.ServiceMessage;
 import io.github.reactiveraft.tables.Table;
+import io.github.reactiveraft.test.sim.Simulation;
 import java.time.Duration;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
 import reactor.core.Disposable;
 import reactor.core.Disposables;
@@ -36,28 +40,30 @@ final class Customers {
 
     final String group;
 
-    private final HostMachines machines;
+    private final Simulation simulation;
+    private final RandomGenerator random;
     private final ServiceClient client;
     private final Disposable.Swap load = Disposables.swap();
     private final Set<String> sent = new TreeSet<>();
     private final Set<String> removed = new TreeSet<>();
 
-    Customers(HostMachines machines, String group) {
-        this.machines = machines;
+    Customers(String group, RaftClient<ServiceMessage, ServiceMessage, ServiceMessage> client, Simulation simulation) {
         this.group = group;
-        this.client = ServiceClient.of(machines.clients.get(0).group(group, SERVICE.machine()), machines.world);
+        this.simulation = simulation;
+        this.random = simulation.random("customers of " + group);
+        this.client = ServiceClient.of(client, simulation.scheduler());
     }
 
     void start() {
         load.update(Flux.range(0, CLIENT_COUNT)
                 .flatMap(number -> Mono.defer(this::visit).repeat())
-                .subscribe(none -> {}, machines.cluster.simulation()::fail));
+                .subscribe(none -> {}, simulation::fail));
     }
 
     private Mono<Void> visit() {
         String secret = "secret-" + group + "-" + sent.size() + "-end";
         sent.add(secret);
-        Mono<Long> stay = Mono.delay(Duration.ofMillis(machines.random.nextLong(LONGEST_STAY_MILLIS)), machines.world);
+        Mono<Long> stay = Mono.delay(Duration.ofMillis(random.nextLong(LONGEST_STAY_MILLIS)), simulation.scheduler());
         return client.submit(new Register(secret))
                 .then(stay)
                 .then(client.submit(new Forget(secret)))

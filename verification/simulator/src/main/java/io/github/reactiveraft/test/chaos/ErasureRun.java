@@ -4,9 +4,9 @@ import io.github.reactiveraft.api.RaftAdmin;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.host.GroupId;
 import io.github.reactiveraft.api.host.GroupSpec;
+import io.github.reactiveraft.api.host.HostAdmin;
 import io.github.reactiveraft.api.host.HostClient;
 import io.github.reactiveraft.api.host.internal.ClusterErasure;
-import io.github.reactiveraft.api.host.internal.ClusterErasure.Scope;
 import io.github.reactiveraft.test.chaos.verdict.Finding;
 import io.github.reactiveraft.test.chaos.verdict.Findings;
 import io.github.reactiveraft.test.chaos.verdict.Verdicts;
@@ -68,7 +68,7 @@ final class ErasureRun {
         simulation = cluster.simulation();
         findings = new Findings(simulation);
         operator = machines.client("operator");
-        search = new SecretSearch(cluster);
+        search = new SecretSearch(simulation);
         cluster.hosts().forEach(host -> host.install(Map.of(Customers.KIND, Customers.SERVICE::machineFor)));
     }
 
@@ -121,7 +121,8 @@ final class ErasureRun {
         String name = "g" + ++createdCount;
         return attempt(operator.admin().createGroup(placed(name)).doOnSuccess(none -> {
             machines.created.add(machines.latest(name));
-            Customers customers = new Customers(machines, name);
+            Customers customers =
+                    new Customers(name, machines.clients.get(0).group(name, Customers.SERVICE.machine()), simulation);
             live.put(name, customers);
             all.add(customers);
             customers.start();
@@ -174,11 +175,11 @@ final class ErasureRun {
         Set<String> removed = new TreeSet<>();
         covered.forEach(customers -> removed.addAll(customers.removed()));
         Flux<ClusterErasure.Step> steps = isWhole || live.isEmpty()
-                ? operator.admin()
-                        .placement()
-                        .flatMapMany(now -> ClusterErasure.of(
-                                this::admin, List.copyOf(now.groups().keySet()), Scope.CLUSTER))
-                : ClusterErasure.of(this::admin, List.of(covered.get(0).group), Scope.HOSTS);
+                ? ClusterErasure.latestPlacement(operator.admin())
+                        .flatMapIterable(now -> now.groups().keySet())
+                        .concatWithValues(HostAdmin.CATALOG_GROUP)
+                        .concatMap(this::erase)
+                : erase(covered.get(0).group);
         return steps.doOnNext(step -> simulation.note("The erasure: " + step))
                 .filter(ClusterErasure.Step::hasFailed)
                 .doOnNext(failed -> lastFailure = failed.toString())
@@ -189,9 +190,13 @@ final class ErasureRun {
                 .doOnNext(hasSucceeded -> {
                     if (hasSucceeded) {
                         searchCount += removed.size();
-                        search.requireGone(removed);
+                        search.requireGone(cluster, removed);
                     }
                 });
+    }
+
+    private Flux<ClusterErasure.Step> erase(String group) {
+        return ClusterErasure.of(group, admin(group));
     }
 
     private RaftAdmin admin(String group) {

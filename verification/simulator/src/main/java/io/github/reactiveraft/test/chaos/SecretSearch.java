@@ -1,15 +1,18 @@
 package io.github.reactiveraft.test.chaos;
 
 import io.github.reactiveraft.api.Change;
+import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.api.host.GroupId;
 import io.github.reactiveraft.api.host.LocalReplica;
 import io.github.reactiveraft.test.chaos.verdict.Finding;
 import io.github.reactiveraft.test.disk.CrashDisk;
+import io.github.reactiveraft.test.sim.SimCluster;
 import io.github.reactiveraft.test.sim.SimDisk;
 import io.github.reactiveraft.test.sim.SimHost;
 import io.github.reactiveraft.test.sim.SimHosts;
+import io.github.reactiveraft.test.sim.Simulation;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -29,21 +32,24 @@ import reactor.core.publisher.Mono;
 final class SecretSearch {
     static final Duration LONGEST_ANSWER = Duration.ofSeconds(2);
 
-    private final SimHosts cluster;
+    private final Simulation simulation;
     private final RandomGenerator random;
 
-    SecretSearch(SimHosts cluster) {
-        this.cluster = cluster;
-        this.random = cluster.simulation().random("secret search");
+    SecretSearch(Simulation simulation) {
+        this.simulation = simulation;
+        this.random = simulation.random("secret search");
+    }
+
+    /** For a member of a cluster of single nodes. */
+    void requireGone(SimCluster<?, ?, ?> cluster, NodeId member, Set<String> secrets) {
+        search(member, cluster.disk(cluster.number(member)), secrets);
+        cluster.node(cluster.number(member)).ifPresent(node -> ask(node, secrets));
     }
 
     /** Throws a finding for the files. The answers come later, and fail the simulation. */
-    void requireGone(Set<String> secrets) {
+    void requireGone(SimHosts cluster, Set<String> secrets) {
         for (SimHost host : cluster.hosts()) {
-            for (SimDisk disk : host.directory().disks()) {
-                search(disk.disk().copy(), secrets, host.id() + " has");
-                search(disk.disk().copy().crash(random), secrets, "After a power cut, " + host.id() + " would have");
-            }
+            host.directory().disks().forEach(disk -> search(host.id(), disk, secrets));
             for (GroupId group : host.directory().groups()) {
                 host.running()
                         .flatMap(running -> running.replica(group.name()))
@@ -51,6 +57,11 @@ final class SecretSearch {
                         .ifPresent(node -> ask(node, secrets));
             }
         }
+    }
+
+    private void search(NodeId owner, SimDisk disk, Set<String> secrets) {
+        search(disk.disk().copy(), secrets, owner + " has");
+        search(disk.disk().copy().crash(random), secrets, "After a power cut, " + owner + " would have");
     }
 
     private static void search(CrashDisk disk, Set<String> secrets, String subject) {
@@ -72,9 +83,9 @@ final class SecretSearch {
                 .map(chunk -> StandardCharsets.ISO_8859_1.decode(chunk).toString())
                 .collect(Collectors.joining());
         Flux.merge(changes.onErrorComplete(RaftException.class), backup.onErrorComplete(RaftException.class))
-                .take(LONGEST_ANSWER, cluster.simulation().scheduler())
+                .take(LONGEST_ANSWER, simulation.scheduler())
                 .doOnNext(answer -> requireNone(answer, secrets, node.id() + " gives out"))
-                .subscribe(answer -> {}, cluster.simulation()::fail);
+                .subscribe(answer -> {}, simulation::fail);
     }
 
     private static <R> Flux<Change<R>> fromOldest(LongFunction<Flux<Change<R>>> watch) {

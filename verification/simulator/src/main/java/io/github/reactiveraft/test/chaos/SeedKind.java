@@ -33,7 +33,7 @@ public enum SeedKind {
     LIMITS,
     /** Many groups on hosts, with faults and an operator. */
     HOSTS,
-    /** An operator erases removed rows on hosts, with faults. */
+    /** An operator erases removed rows on hosts or on single nodes, with faults. */
     ERASURES,
     DENSE_NODES,
     DENSE_SERVICE,
@@ -118,11 +118,7 @@ public enum SeedKind {
                 distort(run.cluster(), HostChaosRun.FAULTS, first);
                 yield run.run();
             }
-            case ERASURES -> {
-                ErasureRun run = new ErasureRun(seed, reproduction);
-                distort(run.cluster(), ErasureRun.FAULTS, first);
-                yield run.run();
-            }
+            case ERASURES -> withErasures(seed, reproduction, first);
             case MISTAKES -> withMistakes(seed, reproduction, first);
             default ->
                 dense(DenseRun.Subject.valueOf(of(seed).name().replace("DENSE_", "")), seed, reproduction, first);
@@ -143,6 +139,17 @@ public enum SeedKind {
                         () -> cluster.machines().forEach(machine -> machine.codeTimes(CodeTimes.none())),
                         faults.toNanos(),
                         TimeUnit.NANOSECONDS);
+    }
+
+    private static ChaosReport withErasures(long seed, String reproduction, Consumer<Simulation> first) {
+        if (NodeErasureRun.isFor(seed)) {
+            NodeErasureRun run = new NodeErasureRun(seed, reproduction);
+            distort(run.cluster(), ErasureRun.FAULTS, first);
+            return run.run();
+        }
+        ErasureRun run = new ErasureRun(seed, reproduction);
+        distort(run.cluster(), ErasureRun.FAULTS, first);
+        return run.run();
     }
 
     private static ChaosReport withMistakes(long seed, String reproduction, Consumer<Simulation> first) {

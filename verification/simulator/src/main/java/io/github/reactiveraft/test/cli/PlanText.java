@@ -22,7 +22,8 @@ final class PlanText {
                 List.of("Seed " + seed + ": groups on hosts, with an operator, and these faults: "
                         + ChaosPlan.of(seed).faults() + ".");
             case ERASURES ->
-                List.of("Seed " + seed + ": erasures on hosts whose groups move, with these faults: "
+                List.of("Seed " + seed
+                        + ": erasures on single nodes, or on hosts whose groups move, with these faults: "
                         + ChaosPlan.of(seed).faults() + ".");
             default -> of(kind, ChaosPlan.of(seed));
         };

@@ -6,13 +6,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.github.reactiveraft.api.Erasure;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftAdmin;
+import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.host.GroupId;
 import io.github.reactiveraft.api.host.GroupSpec;
 import io.github.reactiveraft.api.host.HostAdmin;
 import io.github.reactiveraft.api.host.HostClient;
 import io.github.reactiveraft.api.host.internal.ClusterErasure;
-import io.github.reactiveraft.api.host.internal.ClusterErasure.Scope;
 import io.github.reactiveraft.api.host.internal.ClusterErasure.Step;
+import io.github.reactiveraft.core.storage.Disk;
+import io.github.reactiveraft.core.storage.DiskFile;
 import io.github.reactiveraft.tables.ServiceClient;
 import io.github.reactiveraft.test.HostCluster;
 import io.github.reactiveraft.test.sim.SimHosts;
@@ -20,6 +22,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,7 +65,7 @@ class HostErasureTest {
         run(client.admin().deleteGroup("g2").then(client.admin().deleteGroup("g3")));
         assertThatThrownBy(this::requireGone).hasMessageContaining("h2 has");
 
-        assertThat(failures(this::admin, Scope.CLUSTER, "g1")).isEmpty();
+        assertThat(failures(this::admin, "g1", HostAdmin.CATALOG_GROUP)).isEmpty();
 
         requireGone();
     }
@@ -75,7 +78,7 @@ class HostErasureTest {
         secrets.removeIf(secret -> secret.contains("g2"));
         run(client.admin().moveGroup(spec("g1", "h1")));
 
-        assertThat(failures(this::admin, Scope.HOSTS, "g1")).isEmpty();
+        assertThat(failures(this::admin, "g1")).isEmpty();
 
         requireGone();
     }
@@ -90,10 +93,33 @@ class HostErasureTest {
         hosts.restart("h2");
         hosts.advance(Duration.ofSeconds(30));
 
-        assertThat(failures(this::admin, Scope.CLUSTER)).isEmpty();
+        assertThat(failures(this::admin, HostAdmin.CATALOG_GROUP)).isEmpty();
 
         // Each search tries another power cut.
         IntStream.range(0, 10).forEach(search -> requireGone());
+    }
+
+    @Test
+    void deletionOfAJournalThatNothingHasSyncedIsSynced() throws IOException {
+        run(client.admin().awaitBalance());
+        String secret = "secret-g1-0-end";
+        String name = "journal-0000000000000001";
+        secrets.add(secret);
+        Disk journals = cluster.host("h2").directory().journal().disk();
+        journals.createDirectories("");
+        try (DiskFile file = journals.open(name, true)) {
+            file.write(0, StandardCharsets.US_ASCII.encode(secret));
+            file.force();
+        }
+        journals.forceDirectory("");
+        journals.delete(name);
+        SecretSearch search = new SecretSearch(cluster.simulation());
+        Runnable powerCuts = () -> IntStream.range(0, 30).forEach(cut -> search.requireGone(cluster, secrets));
+        assertThatThrownBy(powerCuts::run).hasMessageContaining("After a power cut, h2");
+
+        assertThat(failures(this::admin, HostAdmin.CATALOG_GROUP)).isEmpty();
+
+        powerCuts.run();
     }
 
     @Test
@@ -102,10 +128,7 @@ class HostErasureTest {
         hosts.crash("h3");
         hosts.advance(Duration.ofSeconds(5));
 
-        assertThat(failures(this::admin, Scope.HOSTS, "g1"))
-                .singleElement()
-                .asString()
-                .contains("member=h3");
+        assertThat(failures(this::admin, "g1")).singleElement().asString().contains("host h3");
     }
 
     @Test
@@ -116,17 +139,100 @@ class HostErasureTest {
         run(admin("g2").takeBackup().doOnNext(backup::put));
         cluster.host("h3").directory().restore("g2", backup.flip());
 
-        assertThat(failures(this::admin, Scope.HOSTS, "g1")).isEmpty();
-        assertThat(failures(this::admin, Scope.HOSTS, "g2"))
-                .singleElement()
-                .asString()
-                .contains("h3", "import/g2");
-        assertThat(failures(this::admin, Scope.CLUSTER, "g1", "g2")).hasSize(1);
+        assertThat(failures(this::admin, "g1")).isEmpty();
+        assertThat(failures(this::admin, "g2")).singleElement().asString().contains("h3", "import/g2");
+        assertThat(failures(this::admin, "g1", HostAdmin.CATALOG_GROUP)).hasSize(1);
     }
 
     @Test
     void directoryThatCannotBeDeletedIsNamed() {
         create("g1", "h2");
+        refuseDeletions();
+        run(client.admin().deleteGroup("g1").take(Duration.ofSeconds(5), hosts.scheduler()));
+
+        assertThat(failures(this::admin, HostAdmin.CATALOG_GROUP))
+                .singleElement()
+                .asString()
+                .contains("h2", "not deleted yet");
+    }
+
+    @Test
+    void groupIsErasedAgainIfAMemberHasComeAndGoneMeanwhile() {
+        create("g1", "h1");
+        Mono<Void> come = moved(spec("g1", "h1").withLearners("h2")).cache();
+        Mono<Void> go = moved(spec("g1", "h1")).cache();
+
+        List<Step> steps = erase(changed("g1", erasure -> come.then(erasure).delayUntil(done -> go)), "g1");
+
+        assertThat(steps).noneMatch(Step::hasFailed).contains(new ClusterErasure.Repeated("g1"));
+    }
+
+    @Test
+    void replicaThatHasLeftAndCannotBeDeletedIsNamed() {
+        create("g1", "h2");
+        refuseDeletions();
+        run(client.admin().moveGroup(spec("g1", "h1")).take(Duration.ofSeconds(20), hosts.scheduler()));
+
+        assertThat(failures(this::admin, "g1")).singleElement().asString().contains("host h2", "not deleted yet");
+    }
+
+    @Test
+    void groupIsErasedOnItsMembersAlthoughTheCatalogHasNoMajority() {
+        create("g1", "h1");
+        run(visit("g1"));
+        hosts.crash("h2");
+        hosts.crash("h3");
+        hosts.advance(Duration.ofSeconds(10));
+
+        assertThat(failures(this::admin, "g1")).singleElement().asString().contains("the catalog does not answer");
+
+        requireGone();
+    }
+
+    @Test
+    void stalledWatcherOfAnIdleGroupHoldsUpNothing() {
+        create("g1", "h1", "h2", "h3");
+        run(visit("g1"));
+        List<Throwable> errors = new ArrayList<>();
+        cluster.hosts()
+                .forEach(host -> host.running()
+                        .flatMap(running -> running.replica("g1"))
+                        .orElseThrow()
+                        .node()
+                        .watch(1)
+                        .concatMap(change -> Mono.never(), 0)
+                        .subscribe(none -> {}, errors::add));
+
+        assertThat(timeOfErasure(List.of("g1"))).isLessThan(Duration.ofSeconds(30));
+
+        assertThat(errors).hasSize(3).allMatch(RaftException.Compacted.class::isInstance);
+    }
+
+    @Test
+    void loadDoesNotProlongAnErasure() {
+        List<String> groups = List.of("g1", "g2", "g3", "g4");
+        groups.forEach(group -> create(group, "h1", "h2", "h3"));
+        List<String> all = List.of("g1", "g2", "g3", "g4", HostAdmin.CATALOG_GROUP);
+        Duration idle = timeOfErasure(all);
+
+        Disposable load = load(groups).subscribe();
+        hosts.advance(Duration.ofSeconds(1));
+        timeOfErasure(List.of("g1", HostAdmin.CATALOG_GROUP));
+        Duration busy = timeOfErasure(all);
+        load.dispose();
+
+        assertThat(busy).isLessThan(idle.multipliedBy(2));
+    }
+
+    private Mono<Void> moved(GroupSpec spec) {
+        return client.admin()
+                .moveGroup(spec)
+                .thenMany(admin(spec.name()).members().repeat())
+                .takeUntil(now -> now.learners().equals(spec.learners()))
+                .then();
+    }
+
+    private void refuseDeletions() {
         cluster.listen(new SimHosts.Listener() {
             @Override
             public void onFailure(NodeId host, @Nullable GroupId group, Throwable cause) {
@@ -138,67 +244,11 @@ class HostErasureTest {
                 throw new UncheckedIOException(new IOException("Permission denied"));
             }
         });
-        run(client.admin().deleteGroup("g1").take(Duration.ofSeconds(5), hosts.scheduler()));
-
-        assertThat(failures(this::admin, Scope.CLUSTER))
-                .singleElement()
-                .asString()
-                .contains("h2", "not deleted yet");
-    }
-
-    @Test
-    void groupIsErasedAgainIfAHostHasAReplicaThatHasNotErased() {
-        create("g1", "h1");
-        Mono<Void> move = client.admin().moveGroup(spec("g1", "h2")).then().cache();
-
-        List<Step> steps = erase(changed(HostAdmin.CATALOG_GROUP, erasure -> move.then(erasure)), Scope.HOSTS, "g1");
-
-        assertThat(steps)
-                .noneMatch(Step::hasFailed)
-                .containsSubsequence(
-                        new ClusterErasure.Repeated("g1"), new ClusterErasure.Begun("g1", NodeId.of("h2")));
-    }
-
-    @Test
-    void groupThatTheListLacksIsErasedToo() {
-        create("g1", "h1");
-        run(visit("g1"));
-
-        assertThat(failures(this::admin, Scope.CLUSTER)).isEmpty();
-
-        requireGone();
-    }
-
-    @Test
-    void memberThatKeepsItsChangesFailsTheErasure() {
-        create("g1", "h1");
-        var ofLastRelease = changed("g1", erasure -> erasure.map(done -> Erasure.of(done.index(), List.of())));
-
-        assertThat(failures(ofLastRelease, Scope.HOSTS, "g1"))
-                .singleElement()
-                .asString()
-                .contains("upgrade it");
-    }
-
-    @Test
-    void loadDoesNotProlongAnErasure() {
-        List<String> groups = List.of("g1", "g2", "g3", "g4");
-        groups.forEach(group -> create(group, "h1", "h2", "h3"));
-        Duration idle = timeOfErasure(groups);
-
-        Disposable load = load(groups).subscribe();
-        hosts.advance(Duration.ofSeconds(1));
-        timeOfErasure(groups.subList(0, 1));
-        Duration busy = timeOfErasure(groups);
-        load.dispose();
-
-        assertThat(busy).isLessThan(idle.multipliedBy(2));
     }
 
     private Duration timeOfErasure(List<String> groups) {
         Duration start = cluster.simulation().elapsed();
-        assertThat(failures(this::admin, Scope.HOSTS, groups.toArray(String[]::new)))
-                .isEmpty();
+        assertThat(failures(this::admin, groups.toArray(String[]::new))).isEmpty();
         return cluster.simulation().elapsed().minus(start);
     }
 
@@ -252,19 +302,21 @@ class HostErasureTest {
         return name -> name.equals(group) ? changed : admin(name);
     }
 
-    private List<Step> erase(Function<String, RaftAdmin> admins, Scope scope, String... groups) {
+    private List<Step> erase(Function<String, RaftAdmin> admins, String... groups) {
         List<Step> steps = new ArrayList<>();
-        run(ClusterErasure.of(admins, List.of(groups), scope).doOnNext(steps::add));
+        run(Flux.just(groups)
+                .concatMap(group -> ClusterErasure.of(group, admins.apply(group)))
+                .doOnNext(steps::add));
         return steps;
     }
 
-    private List<Step> failures(Function<String, RaftAdmin> admins, Scope scope, String... groups) {
-        return erase(admins, scope, groups).stream().filter(Step::hasFailed).toList();
+    private List<Step> failures(Function<String, RaftAdmin> admins, String... groups) {
+        return erase(admins, groups).stream().filter(Step::hasFailed).toList();
     }
 
     private void requireGone() {
         assertThat(secrets).isNotEmpty();
-        new SecretSearch(cluster).requireGone(secrets);
+        new SecretSearch(cluster.simulation()).requireGone(cluster, secrets);
         hosts.advance(SecretSearch.LONGEST_ANSWER);
     }
 

@@ -205,6 +205,23 @@ class AdoptionTest {
     }
 
     @Test
+    void erasureNamesTheFilesOfANodeThatWereNotAdopted() throws IOException {
+        await(sumHost(1).admin().createGroup(GroupSpec.of("sum", "sum").withReplicas(1)));
+        stop(1);
+        Path catalog = Files.move(directory(1), root.resolve("catalog"));
+        await(node(1, new SumMachine()).submit(5L));
+        stop(1);
+        Files.move(catalog, directory(1).resolve("_hosts"));
+
+        RaftHost host = sumHost(1);
+        until(() -> host.health().reason().contains("cannot adopt it"));
+
+        assertThat(value(host.group("_hosts", new SumMachine()).admin().erase(host.id()))
+                        .leftovers())
+                .anyMatch(leftover -> leftover.contains("has the data of a single node"));
+    }
+
+    @Test
     void learnersAndPreferredLeadersStayWhatTheyAre() {
         RaftNode<Long, Long, Long> first = node(1, new SumMachine());
         RaftNode<Long, Long, Long> second = node(2, new SumMachine());

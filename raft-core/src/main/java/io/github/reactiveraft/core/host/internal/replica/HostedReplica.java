@@ -2,6 +2,7 @@ package io.github.reactiveraft.core.host.internal.replica;
 
 import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.ClusterIdentity;
+import io.github.reactiveraft.api.Erasure;
 import io.github.reactiveraft.api.FileStateMachine;
 import io.github.reactiveraft.api.LeaderExecution;
 import io.github.reactiveraft.api.NodeId;
@@ -37,6 +38,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -79,8 +81,16 @@ public final class HostedReplica implements LocalReplica, GroupHost {
     private volatile String moveRefusal = "";
     private volatile @Nullable LeaderExecution execution;
 
-    /** What the host knows of the other hosts, for all its groups. */
-    public record Shared(OneWayPeers oneWay, SpeedMeter speed, Succession succession) {}
+    /**
+     * What the host knows of the other hosts, for all its groups.
+     *
+     * @param erasures see {@link GroupHost#completeErasure}
+     */
+    public record Shared(
+            OneWayPeers oneWay,
+            SpeedMeter speed,
+            Succession succession,
+            BiFunction<HostedReplica, Erasure, Mono<Erasure>> erasures) {}
 
     public HostedReplica(
             CatalogGroup entry,
@@ -367,6 +377,11 @@ public final class HostedReplica implements LocalReplica, GroupHost {
     @Override
     public Map<String, Long> figures() {
         return copies.figures();
+    }
+
+    @Override
+    public Mono<Erasure> completeErasure(Erasure ofGroup) {
+        return shared.erasures().apply(this, ofGroup);
     }
 
     @Override

@@ -161,7 +161,7 @@ public final class Erasures {
                 .takeWhile(look -> watches.isAwaitedUpTo(erasure.index()))
                 .take(WATCHER_WAIT, group.loop())
                 .then(Mono.fromRunnable(() -> watches.dropUpTo(erasure.index())))
-                .thenReturn(erasure.withDroppedChanges());
+                .thenReturn(erasure);
     }
 
     private long openCount() {

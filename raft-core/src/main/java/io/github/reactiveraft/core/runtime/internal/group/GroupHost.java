@@ -120,8 +120,8 @@ public interface GroupHost {
     }
 
     /**
-     * The last step of an erasure, on the group's loop, for which the catalog's group erases what its host has outside
-     * of the replicas. Emits the result with what that has found.
+     * The last step of an erasure, on the group's loop, in which the hosts erase what they have outside of the members'
+     * directories. Emits the result with what that has found.
      */
     default Mono<Erasure> completeErasure(Erasure ofGroup) {
         return Mono.just(ofGroup);

@@ -6,6 +6,7 @@ import io.github.reactiveraft.core.storage.HostStorage;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** The files of a host that can keep a {@link HostJournal}. */
 public interface JournalStorage extends HostStorage, JournalDirectories {
@@ -15,8 +16,10 @@ public interface JournalStorage extends HostStorage, JournalDirectories {
 
     /**
      * All directories that may have data of a group, whatever their names are. Those that are gone are durably gone.
+     *
+     * @param known the replicas whose directories are left out
      */
-    List<GroupDirectory> groupDirectories() throws IOException;
+    List<GroupDirectory> groupDirectories(Set<GroupId> known) throws IOException;
 
     /**
      * One of {@link #groupDirectories}.

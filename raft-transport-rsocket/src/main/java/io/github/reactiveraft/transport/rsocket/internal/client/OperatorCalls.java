@@ -14,7 +14,6 @@ import io.github.reactiveraft.transport.rsocket.internal.connection.PeerLink;
 import io.github.reactiveraft.transport.rsocket.internal.wire.ClientErrors;
 import io.github.reactiveraft.transport.rsocket.internal.wire.ClientRequest;
 import io.github.reactiveraft.transport.rsocket.internal.wire.ClientRequest.Operation;
-import io.github.reactiveraft.transport.rsocket.internal.wire.ErasureCodec;
 import io.github.reactiveraft.transport.rsocket.internal.wire.MembersTextCodec;
 import io.github.reactiveraft.transport.rsocket.internal.wire.WireFormat;
 import io.rsocket.Payload;
@@ -74,7 +73,7 @@ final class OperatorCalls {
         return ask(
                 locate(member, Operation.ERASE),
                 request(Operation.ERASE, member),
-                answer -> ErasureCodec.decode(Codec.utf8().decode(answer.buffer())));
+                answer -> OlderMembers.anyErasure(Codec.utf8().decode(answer.buffer())));
     }
 
     Flux<Bytes> backup(Operation operation, @Nullable NodeId member) {
