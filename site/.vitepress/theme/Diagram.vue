@@ -11,7 +11,8 @@ const naturalWidth = computed(() => svg.value.match(/viewBox="\S+ \S+ (\S+)/)?.[
 
 async function draw() {
   const { default: mermaid } = await import('mermaid')
-  mermaid.initialize({ startOnLoad: false, theme: isDark.value ? 'dark' : 'neutral' })
+  const theme = isDark.value ? 'dark' : 'neutral'
+  mermaid.initialize({ startOnLoad: false, theme, flowchart: { wrappingWidth: 320 } })
   const name = `diagram-${id}-${isDark.value ? 'dark' : 'light'}`
   svg.value = (await mermaid.render(name, decodeURIComponent(props.source))).svg
 }
