@@ -98,7 +98,8 @@ public final class Calls {
     private <R> Mono<R> submitAsIs(Command<R> command, @Nullable String key, KeyOptions options) {
         ServiceMessage message;
         try {
-            message = new KeyedCommand(key, JsonMessage.bytesOf(Signature.message(command)), options).message();
+            JsonMessage bare = Signature.message(command);
+            message = key == null ? bare : new KeyedCommand(key, bare.bytes(), options).message();
         } catch (IllegalArgumentException invalid) {
             return Mono.error(rejected(invalid));
         }

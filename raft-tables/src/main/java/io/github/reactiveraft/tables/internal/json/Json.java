@@ -36,6 +36,10 @@ public final class Json {
     /** Messages wrap values in a few more levels. */
     private static final int ENVELOPE_DEPTH = 8;
 
+    private static final byte[] BEFORE_TAG = {'{', '"'};
+    private static final byte[] AFTER_TAG = {'"', ':'};
+    private static final byte[] END_OF_OBJECT = {'}'};
+
     /** Jackson's note on where an unclosed object began, which names only its own settings. */
     private static final Pattern SOURCE = Pattern.compile(" \\([^(]*\\[Source: .*", Pattern.DOTALL);
 
@@ -130,6 +134,14 @@ public final class Json {
         return plain == null ? readStart(json, Json::openTagged) : plain;
     }
 
+    /** Whether {@link #tagOf} is this name, which must be ASCII. */
+    public static boolean hasTag(byte[] json, String name) {
+        PlainReader plain = new PlainReader(json);
+        return plain.skipTag()
+                ? plain.hasReadTag(name)
+                : readStart(json, Json::openTagged).equals(name);
+    }
+
     /** Reads the name in <code>{"name": value}</code>, and moves to the value. */
     public static String openTagged(JsonParser in) {
         String name = in.hasToken(JsonToken.START_OBJECT) ? in.nextName() : null;
@@ -149,7 +161,7 @@ public final class Json {
 
     /** <code>{"name": value}</code>, for a name that needs no escapes. */
     public static byte[] tagged(String name, byte[] value) {
-        return concat(utf8("{\"" + name + "\":"), value, utf8("}"));
+        return concat(BEFORE_TAG, utf8(name), AFTER_TAG, value, END_OF_OBJECT);
     }
 
     public static byte[] concat(byte[]... parts) {

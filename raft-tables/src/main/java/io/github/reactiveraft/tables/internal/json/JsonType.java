@@ -90,12 +90,29 @@ public abstract class JsonType {
         return plain == null ? encodeAny(value, scope) : plain;
     }
 
+    /** <code>{"Name": value}</code>, with nothing hidden. Throws {@link InvalidValueException}. */
+    public final byte[] encodeTagged(Object value) {
+        PlainWriter out = new PlainWriter();
+        if (out.open('{') && out.text(name)) {
+            out.put(':');
+            if (tryPlain(value, out)) {
+                out.close('}');
+                return out.toArray();
+            }
+        }
+        return Json.tagged(name, encodeAny(value, Scope.LENIENT));
+    }
+
     final byte @Nullable [] encodePlain(Object value) {
         PlainWriter out = new PlainWriter();
+        return tryPlain(value, out) ? out.toArray() : null;
+    }
+
+    private boolean tryPlain(Object value, PlainWriter out) {
         try {
-            return writePlain(value, out) ? out.toArray() : null;
+            return writePlain(value, out);
         } catch (InvalidValueException | ClassCastException thrownAgainWithItsPath) {
-            return null;
+            return false;
         }
     }
 
@@ -135,7 +152,7 @@ public abstract class JsonType {
     final @Nullable Object decodePlain(byte[] json, boolean isTagged) {
         PlainReader in = new PlainReader(json);
         try {
-            Object value = isTagged && in.tag() == null ? null : readPlain(in);
+            Object value = isTagged && !in.skipTag() ? null : readPlain(in);
             return (!isTagged || in.close('}')) && in.isAtEnd() ? value : null;
         } catch (InvalidValueException thrownAgainWithItsPath) {
             return null;

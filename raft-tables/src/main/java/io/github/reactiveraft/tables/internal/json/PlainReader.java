@@ -62,6 +62,38 @@ final class PlainReader {
         return name != null && skip(':') ? name : null;
     }
 
+    /** Like {@link #tag}, for a reader that does not need the name. */
+    boolean skipTag() {
+        if (!open('{')) {
+            return false;
+        }
+        int start = position;
+        if (!skipAsciiText()) {
+            position = start;
+            return text() != null && skip(':');
+        }
+        return skip(':');
+    }
+
+    /** Whether all that it has read is the start of <code>{"name": value}</code>, for a name in ASCII. */
+    boolean hasReadTag(String name) {
+        boolean isEqual = position == "{\"\":".length() + name.length();
+        for (int i = 0; isEqual && i < name.length(); i++) {
+            isEqual = bytes["{\"".length() + i] == name.charAt(i);
+        }
+        return isEqual;
+    }
+
+    private boolean skipAsciiText() {
+        if (!skip('"')) {
+            return false;
+        }
+        while (position < bytes.length && bytes[position] >= ' ' && bytes[position] != '"' && bytes[position] != '\\') {
+            position++;
+        }
+        return skip('"');
+    }
+
     @Nullable
     String text() {
         if (!skip('"')) {

@@ -20,9 +20,16 @@ import org.jspecify.annotations.Nullable;
  *
  * @param builtIn null for a command that has a handler
  * @param isBusy whether the service is starting or migrating, and so runs no handler
+ * @param validated null unless the validation has read the command
  */
 record CheckedCommand(
-        KeyedCommand keyed, String name, @Nullable Object builtIn, boolean isBusy) {
+        KeyedCommand keyed,
+        String name,
+        @Nullable Object builtIn,
+        boolean isBusy,
+        @Nullable Validated validated) {
+
+    record Validated(Object request, Binding binding) {}
 
     /**
      * Throws {@link RaftException.Rejected} if the command is not valid.
@@ -38,9 +45,24 @@ record CheckedCommand(
             throw Outcomes.belowLevel(needed);
         }
         if (command.builtIn == null && command.keyed.key() == null && !command.isBusy) {
-            command.validate(message, state.binding(), watch, endBatch);
+            Object request = command.validate(message, state.binding(), watch, endBatch);
+            return new CheckedCommand(
+                    command.keyed, command.name, null, false, new Validated(request, state.binding()));
         }
         return command;
+    }
+
+    /**
+     * The record for the handler. It is read again if the schema could make a difference, or if a validator has had it,
+     * which may have kept or changed it.
+     */
+    Object request(Signature signature, Binding binding) {
+        return validated != null
+                        && validated.binding().equals(binding)
+                        && binding.scope().hidden().isEmpty()
+                        && binding.definition().validators().isEmpty()
+                ? validated.request()
+                : signature.read(keyed.command(), binding.stored());
     }
 
     private static CheckedCommand read(byte[] message, boolean isBusy) {
@@ -50,7 +72,7 @@ record CheckedCommand(
             CommandCheck.requireAuthorizedSpelling(name, message);
             Signature signature = CommandRunner.OF_LEADER.getOrDefault(name, CommandRunner.OF_OPERATORS.get(name));
             Object builtIn = signature == null ? null : signature.read(keyed.command(), Scope.LENIENT);
-            return new CheckedCommand(keyed, name, builtIn, isBusy);
+            return new CheckedCommand(keyed, name, builtIn, isBusy, null);
         } catch (InvalidValueException malformed) {
             throw new RaftException.Rejected(String.valueOf(malformed.getMessage()), malformed);
         }
@@ -71,9 +93,9 @@ record CheckedCommand(
     }
 
     /** Runs the constructors and validators of the command, which are code of the user. */
-    private void validate(byte[] json, Binding binding, HandlerWatch.OfBatch watch, Runnable endBatch) {
+    private Object validate(byte[] json, Binding binding, HandlerWatch.OfBatch watch, Runnable endBatch) {
         try {
-            watch.run(
+            return watch.run(
                     "validation of the command " + name,
                     json,
                     endBatch,

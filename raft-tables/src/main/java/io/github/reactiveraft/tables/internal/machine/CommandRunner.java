@@ -87,7 +87,7 @@ final class CommandRunner {
         }
         String key = keyed.key();
         return key == null
-                ? run(name, keyed.command())
+                ? run(command)
                 : new KeyedRun(draft, handlers, key, keyed.options(), keyed.command()).outcome();
     }
 
@@ -202,15 +202,13 @@ final class CommandRunner {
                                 .anyMatch(name -> name.startsWith("feature ") && !former.has(name)));
     }
 
-    private JsonMessage run(String name, byte[] json) {
-        Handler<Transaction> handler = Objects.requireNonNull(ClientCommands.handlerOf(name, state.definition()));
+    private JsonMessage run(CheckedCommand command) {
+        Handler<Transaction> handler =
+                Objects.requireNonNull(ClientCommands.handlerOf(command.name(), state.definition()));
         JsonMessage outcome = handlers.attemptForCaller(
-                        name,
-                        json,
-                        () -> handlers.command(
-                                handler,
-                                handler.signature().read(json, state.binding().stored()),
-                                null))
+                        handler.signature().title(),
+                        command.keyed().command(),
+                        () -> handlers.command(handler, command.request(handler.signature(), state.binding()), null))
                 .outcome();
         if (handler.element().equals(Schema.SERVICE)) {
             state.definition().outboxes().keySet().forEach(new KeptKeys(draft)::unpinAcknowledged);

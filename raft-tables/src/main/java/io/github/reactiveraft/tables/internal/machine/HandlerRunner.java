@@ -155,10 +155,10 @@ final class HandlerRunner {
     }
 
     /** Like {@link #attempt}, for a client's command, of which only a failure is logged. */
-    Ended attemptForCaller(String command, byte[] input, Supplier<Ended> work) {
-        Ended ended = attempt("command " + command, input, work);
+    Ended attemptForCaller(String name, byte[] input, Supplier<Ended> work) {
+        Ended ended = attempt(name, input, work);
         if (ended.hasFailed() || ended.kind() == Kind.MISMATCH) {
-            log("command " + command, ended);
+            log(name, ended);
         }
         return ended;
     }
@@ -196,7 +196,7 @@ final class HandlerRunner {
      * @param key is kept with a result or a refusal; null for none
      */
     Ended command(Handler<Transaction> handler, Object command, @Nullable KeyedRun key) {
-        String name = "command " + handler.name();
+        String name = handler.signature().title();
         // A full cluster must still deliver its events, which frees space.
         boolean hasQuota = key != null || !handler.element().equals(Schema.SERVICE);
         JsonMessage refused;

@@ -96,7 +96,7 @@ final class KeyedRun {
         if (asKept.apply(textHash).startsWith(kept.text())) {
             return first;
         }
-        return handlers.attemptForCaller(name, json, () -> {
+        return handlers.attemptForCaller("command " + name, json, () -> {
                     boolean isSame = !kept.value().isEmpty()
                             && asKept.apply(valueHashOf(name)).startsWith(kept.value());
                     return HandlerRunner.Ended.done(isSame ? first : keyReused(), null);
@@ -127,7 +127,7 @@ final class KeyedRun {
             keys.unpinBefore(delivery);
             keys.thinOutBefore(delivery);
         }
-        return conclude(name, handlers.attemptForCaller(name, json, () -> execute(name)));
+        return conclude(name, handlers.attemptForCaller("command " + name, json, () -> execute(name)));
     }
 
     /** Whatever a repetition may get past must not look like a final outcome. */

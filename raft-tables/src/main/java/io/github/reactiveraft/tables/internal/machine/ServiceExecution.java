@@ -7,7 +7,6 @@ import io.github.reactiveraft.api.internal.DataCheck;
 import io.github.reactiveraft.api.internal.RoomCheck;
 import io.github.reactiveraft.api.internal.ServiceMarker;
 import io.github.reactiveraft.api.session.LibraryFeature;
-import io.github.reactiveraft.tables.ServiceMessage;
 import io.github.reactiveraft.tables.internal.protocol.JsonMessage;
 import io.github.reactiveraft.tables.internal.protocol.KeyedCommand;
 import io.github.reactiveraft.tables.internal.protocol.Outcomes;
@@ -221,15 +220,21 @@ final class ServiceExecution implements LeaderExecution, ServiceMarker, RoomChec
 
         @Override
         public ByteBuffer execute(ByteBuffer command, Context context) {
-            List<ByteBuffer> parts = executeInParts(command, context);
-            return joined(parts);
+            return ByteBuffer.wrap(joined(executeInParts(command, context)));
         }
 
-        private static ByteBuffer joined(List<ByteBuffer> parts) {
-            ByteBuffer whole = ByteBuffer.allocate(
-                    parts.stream().mapToInt(ByteBuffer::remaining).sum());
-            parts.forEach(part -> whole.put(part.duplicate()));
-            return whole.flip();
+        private static byte[] joined(List<ByteBuffer> parts) {
+            int length = 0;
+            for (ByteBuffer part : parts) {
+                length += part.remaining();
+            }
+            byte[] whole = new byte[length];
+            int end = 0;
+            for (ByteBuffer part : parts) {
+                part.get(part.position(), whole, end, part.remaining());
+                end += part.remaining();
+            }
+            return whole;
         }
 
         @Override
@@ -277,8 +282,7 @@ final class ServiceExecution implements LeaderExecution, ServiceMarker, RoomChec
             if (index <= before.index()) {
                 return true;
             }
-            MessageBytes bytes =
-                    JsonMessage.contentOf(ServiceMessage.codecs().commandCodec().decode(joined(writes)));
+            MessageBytes bytes = new JsonMessage(joined(writes));
             if (!capacity.tryAssume(bytes.length())) {
                 return false;
             }

@@ -235,13 +235,19 @@ public final class ServiceMachine
         return execution;
     }
 
-    private void publish() {
-        Schema schema = state.binding().schema();
+    private void requireMigrations() {
         for (String migration : state.migrating().names()) {
             if (!definition.migrations().containsKey(migration)) {
                 throw new IllegalStateException(
                         "The migration " + migration + " is not over: run a release that still has it");
             }
+        }
+    }
+
+    private void publish() {
+        Schema schema = state.binding().schema();
+        if (state.isMigrating()) {
+            requireMigrations();
         }
         if (state.isPaused() && !wasPaused) {
             LOG.warn(

@@ -30,7 +30,7 @@ public final class ServiceState {
     private Binding binding;
     private Position position;
     private Migrating migrating;
-    private @Nullable LogState log;
+    private Optional<LogState> log;
 
     /**
      * What this member has made of the logged commands. It stays in the digest, because later writes could hide that
@@ -97,7 +97,7 @@ public final class ServiceState {
         binding = new Binding(definition, header.schema());
         position = header.position();
         migrating = header.migrating();
-        log = header.log().orElse(null);
+        log = header.log();
         replayedDigest = header.replayedDigest();
         pausedAt = header.pausedAt().orElse(null);
         topics.putAll(header.topics());
@@ -137,7 +137,7 @@ public final class ServiceState {
                 position,
                 migrating,
                 new TreeMap<>(topics),
-                Optional.ofNullable(log),
+                log,
                 replayedDigest,
                 Optional.ofNullable(pausedAt));
     }
@@ -157,16 +157,16 @@ public final class ServiceState {
 
     /** For what handlers write and answer. While members replay commands, that is only what is in force. */
     Scope scope() {
-        return log == null ? binding.scope() : binding.storing();
+        return log.isEmpty() ? binding.scope() : binding.storing();
     }
 
     Optional<LogState> log() {
-        return Optional.ofNullable(log);
+        return log;
     }
 
     void log(LogState next) {
-        replayedDigest = log == null ? digest() : replayedDigest;
-        log = next;
+        replayedDigest = log.isEmpty() ? digest() : replayedDigest;
+        log = Optional.of(next);
     }
 
     long replayedDigest() {
@@ -208,6 +208,10 @@ public final class ServiceState {
 
     /** Whether a migration that is not over may write this table; for null, every table. */
     boolean isMigrating(@Nullable String table) {
+        return isMigrating() && mayBeMigrated(table);
+    }
+
+    private boolean mayBeMigrated(@Nullable String table) {
         for (String name : migrating.names()) {
             Definition.Migration migration = definition().migrations().get(name);
             if (migration == null

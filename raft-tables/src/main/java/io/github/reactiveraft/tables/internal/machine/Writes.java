@@ -132,16 +132,25 @@ final class Writes {
         put(first);
     }
 
-    private void put(byte[]... chunks) {
+    private void put(byte[] bytes) {
+        room(Integer.BYTES).putInt(bytes.length);
+        append(bytes);
+    }
+
+    private void put(byte[][] chunks) {
         room(Integer.BYTES).putInt(ValueChunks.length(chunks));
         for (byte[] chunk : chunks) {
-            if (chunk.length < SHARED_BYTES) {
-                room(chunk.length).put(chunk);
-            } else {
-                endPart();
-                parts.add(ByteBuffer.wrap(chunk));
-                byteCountOfParts += chunk.length;
-            }
+            append(chunk);
+        }
+    }
+
+    private void append(byte[] chunk) {
+        if (chunk.length < SHARED_BYTES) {
+            room(chunk.length).put(chunk);
+        } else {
+            endPart();
+            parts.add(ByteBuffer.wrap(chunk));
+            byteCountOfParts += chunk.length;
         }
     }
 
@@ -169,7 +178,7 @@ final class Writes {
      */
     static JsonMessage install(MessageBytes writes, ServiceState state, String history, Place context) {
         ValueChunks.Reader in = writes.reader();
-        in.read(APPLY_INDEX_AT);
+        in.readByte();
         long index = in.readLong();
         long term = in.readLong();
         long base = in.readLong();
@@ -191,7 +200,7 @@ final class Writes {
         switch (kind) {
             case PUT, REMOVE, EXPIRE -> installRow(kind, in, state, context);
             case EVENT -> {
-                String topic = Json.text(bytes(in));
+                String topic = in.readText(in.readInt());
                 context.watchers().accept(Changes.event(topic, state.countChange(topic), ValueChunks.split(bytes(in))));
             }
             case SCHEMA -> state.bind(read(Schema.class, in));
@@ -205,20 +214,26 @@ final class Writes {
     }
 
     private static void installRow(byte kind, ValueChunks.Reader in, ServiceState state, Place context) {
-        String table = Json.text(bytes(in));
+        String table = in.readText(in.readInt());
         byte[] key = bytes(in);
         byte[] keyJson = bytes(in);
         byte[] value = kind == PUT ? bytes(in) : null;
         TableData.Slot slot = state.data(table).find(key);
         StoredRow old = slot.row();
+        TableDefinition types = state.definition().table(table);
         // With the old key, the garbage collector has one array less to copy.
-        StoredRow row = value == null
-                ? null
-                : TablePlace.row(state.definition().table(table), old == null ? key : old.key(), value, in.readLong());
+        StoredRow row =
+                value == null ? null : TablePlace.row(types, old == null ? key : old.key(), value, in.readLong());
         state.install(table, slot.replace(row));
         if (keyJson.length > 0) {
-            context.watchers().accept(state.change(Changes.tableTopic(table), keyJson, key, row, kind == EXPIRE));
+            context.watchers().accept(state.change(topicOf(table, types), keyJson, key, row, kind == EXPIRE));
         }
+    }
+
+    /** The text of a definition is made once, and keeps its hash. */
+    private static String topicOf(String table, @Nullable TableDefinition types) {
+        String known = types == null ? null : types.topic();
+        return known == null ? Changes.tableTopic(table) : known;
     }
 
     private static <T extends Record> T read(Class<T> type, ValueChunks.Reader in) {

@@ -6,6 +6,7 @@ import io.github.reactiveraft.tables.internal.value.MessageBytes;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonParser;
+import tools.jackson.core.io.NumberOutput;
 
 /**
  * The changes that watchers get. Each table and each type of event is a topic, whose changes are numbered from 1, so
@@ -19,6 +20,9 @@ import tools.jackson.core.JsonParser;
  */
 public final class Changes {
 
+    private static final byte[] NOTHING = {};
+    private static final byte[] TOPIC = Json.utf8(MessageBytes.CHANGE_START);
+    private static final byte[] NUMBER = Json.utf8("\",\"number\":");
     private static final byte[] KEY = Json.utf8(",\"key\":");
     private static final byte[] VALUE = Json.utf8(",\"value\":");
     private static final byte[] END = {'}'};
@@ -36,16 +40,16 @@ public final class Changes {
     }
 
     public static JsonMessage put(String topic, long number, byte[] key, byte @Nullable [] sortable, byte[][] value) {
-        return new JsonMessage(Json.concat(start(topic, number), KEY, key, VALUE), closed(value), sortable);
+        return new JsonMessage(start(topic, number, KEY, key, VALUE), closed(value), sortable);
     }
 
     public static JsonMessage removal(
             String topic, long number, byte[] key, byte @Nullable [] sortable, boolean isExpired) {
-        return new JsonMessage(Json.concat(start(topic, number), KEY, key), isExpired ? EXPIRED : REMOVED, sortable);
+        return new JsonMessage(start(topic, number, KEY, key, NOTHING), isExpired ? EXPIRED : REMOVED, sortable);
     }
 
     public static JsonMessage event(String topic, long number, byte[][] value) {
-        return new JsonMessage(Json.concat(start(topic, number), VALUE), closed(value), null);
+        return new JsonMessage(start(topic, number, NOTHING, NOTHING, VALUE), closed(value), null);
     }
 
     private static byte[][] closed(byte[][] value) {
@@ -54,8 +58,28 @@ public final class Changes {
         return rest;
     }
 
-    private static byte[] start(String topic, long number) {
-        return Json.utf8(MessageBytes.CHANGE_START + topic + "\",\"number\":" + number);
+    /** Each member makes this for each write, so it fills one array of the right size. */
+    private static byte[] start(String topic, long number, byte[] keyLabel, byte[] key, byte[] valueLabel) {
+        byte[] name = Json.utf8(topic);
+        int length = TOPIC.length + name.length + NUMBER.length + keyLabel.length + key.length + valueLabel.length;
+        byte[] start = new byte[length + digitCount(number)];
+        int end = append(TOPIC, start, 0);
+        end = append(name, start, end);
+        end = append(NUMBER, start, end);
+        end = NumberOutput.outputLong(number, start, end);
+        end = append(keyLabel, start, end);
+        end = append(key, start, end);
+        append(valueLabel, start, end);
+        return start;
+    }
+
+    private static int digitCount(long positive) {
+        return positive < 10 ? 1 : 1 + digitCount(positive / 10);
+    }
+
+    private static int append(byte[] part, byte[] whole, int position) {
+        System.arraycopy(part, 0, whole, position, part.length);
+        return position + part.length;
     }
 
     public static long numberOf(byte[] change) {

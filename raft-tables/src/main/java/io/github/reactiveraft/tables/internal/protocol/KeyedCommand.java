@@ -70,7 +70,7 @@ public record KeyedCommand(@Nullable String key, byte[] command, KeyOptions opti
     }
 
     public static boolean hasKey(byte[] message) {
-        return Json.tagOf(message).equals(NAME);
+        return Json.hasTag(message, NAME);
     }
 
     /** Judges a message by its first bytes. If they do not have a whole name, it may be this one. */

@@ -102,7 +102,7 @@ public final class Outcomes {
      */
     public static @Nullable Object open(ServiceMessage outcome, @Nullable JsonType type) {
         byte[] bytes = JsonMessage.bytesOf(outcome);
-        if (Json.tagOf(bytes).equals("result")) {
+        if (Json.hasTag(bytes, "result")) {
             return type == null ? null : type.decodeResult(bytes);
         }
         throw Json.<RuntimeException>readStart(bytes, in -> switch (Json.openTagged(in)) {

@@ -14,8 +14,9 @@ import org.jspecify.annotations.Nullable;
  * The types of a command or a query.
  *
  * @param result null for {@link Void}
+ * @param title such as "command Pay", which would be slow to make for each run
  */
-public record Signature(RecordType request, @Nullable JsonType result) {
+public record Signature(RecordType request, @Nullable JsonType result, String title) {
 
     private static final ClassValue<Signature> SIGNATURES = new ClassValue<>() {
         @Override
@@ -24,8 +25,11 @@ public record Signature(RecordType request, @Nullable JsonType result) {
             if (isCommand && Query.class.isAssignableFrom(type)) {
                 throw new IllegalArgumentException(type.getName() + " cannot be both a Command and a Query");
             }
+            RecordType request = TypeMapper.record(type);
             return new Signature(
-                    TypeMapper.record(type), TypeMapper.argument(type, isCommand ? Command.class : Query.class));
+                    request,
+                    TypeMapper.argument(type, isCommand ? Command.class : Query.class),
+                    (isCommand ? "command " : "query ") + request.name());
         }
     };
 
@@ -36,8 +40,7 @@ public record Signature(RecordType request, @Nullable JsonType result) {
 
     /** <code>{"Hold": {...}}</code>. Throws {@link InvalidValueException}. */
     public static JsonMessage message(Object request) {
-        Signature signature = of(request.getClass());
-        return new JsonMessage(Json.tagged(signature.name(), signature.request.encode(request, Scope.LENIENT)));
+        return new JsonMessage(of(request.getClass()).request.encodeTagged(request));
     }
 
     public String name() {

@@ -44,9 +44,16 @@ final class NodeKeys<K> {
 
     /** Answers as {@link Arrays#binarySearch(Object[], Object)} does. */
     int search(K key) {
-        if (!hasPrefix(key)) {
-            return keys.length == 0 || order.compare(key, get(0)) < 0 ? -1 : -keys.length - 1;
+        int found = searchByHeads(key);
+        // A key that was found has the prefix, so reading another key is often not necessary.
+        if (found >= 0 || hasPrefix(key)) {
+            return found;
         }
+        return keys.length == 0 || order.compare(key, get(0)) < 0 ? -1 : -keys.length - 1;
+    }
+
+    /** The gap that it names is right only for a key that has the prefix. */
+    private int searchByHeads(K key) {
         long head = order.head(key, prefixLength);
         int low = 0;
         int high = heads.length - 1;

@@ -37,7 +37,10 @@ public interface SortOrder<K> extends Comparator<K> {
         return 0;
     }
 
-    /** Among keys with the same prefix of this length, a smaller head means a smaller key. Equal heads say nothing. */
+    /**
+     * Among keys with the same prefix of this length, a smaller head means a smaller key. Equal heads say nothing. It
+     * is also called for keys that are shorter than the prefix.
+     */
     default long head(K key, int prefixLength) {
         return 0;
     }

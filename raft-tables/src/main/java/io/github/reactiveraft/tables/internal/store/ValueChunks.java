@@ -1,6 +1,10 @@
 package io.github.reactiveraft.tables.internal.store;
 
-import java.nio.ByteBuffer;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
 import java.util.Arrays;
 
 /**
@@ -40,52 +44,75 @@ public final class ValueChunks {
 
     /** Returns a new array. */
     public static byte[] join(byte[] start, byte[][] rest) {
-        ByteBuffer whole = ByteBuffer.allocate(start.length + length(rest)).put(start);
+        byte[] whole = Arrays.copyOf(start, start.length + length(rest));
+        int end = start.length;
         for (byte[] chunk : rest) {
-            whole.put(chunk);
+            System.arraycopy(chunk, 0, whole, end, chunk.length);
+            end += chunk.length;
         }
-        return whole.array();
+        return whole;
     }
 
     /** Reads big-endian numbers and arrays across the ends of chunks. */
     public static final class Reader {
 
+        private static final VarHandle INTS = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
+
         private final byte[][] rest;
-        private ByteBuffer chunk;
+        private byte[] chunk;
+        private int position;
         private int next;
 
         public Reader(byte[] start, byte[][] rest) {
-            this.chunk = ByteBuffer.wrap(start);
+            this.chunk = start;
             this.rest = rest;
         }
 
         public byte readByte() {
-            return with(1).get();
+            while (position == chunk.length) {
+                beginNextChunk();
+            }
+            return chunk[position++];
         }
 
         public int readInt() {
-            return with(Integer.BYTES).getInt();
+            if (Integer.BYTES > chunk.length - position) {
+                return (int) INTS.get(read(Integer.BYTES), 0);
+            }
+            position += Integer.BYTES;
+            return (int) INTS.get(chunk, position - Integer.BYTES);
         }
 
         public long readLong() {
-            return with(Long.BYTES).getLong();
+            long high = readInt();
+            return (high << Integer.SIZE) | Integer.toUnsignedLong(readInt());
         }
 
-        private ByteBuffer with(int count) {
-            return chunk.remaining() >= count ? chunk : ByteBuffer.wrap(read(count));
+        /** Reads so many bytes of UTF-8. */
+        public String readText(int count) {
+            if (count > chunk.length - position) {
+                return new String(read(count), UTF_8);
+            }
+            position += count;
+            return new String(chunk, position - count, count, UTF_8);
         }
 
         public byte[] read(int count) {
             byte[] bytes = new byte[count];
             int filled = 0;
-            while (count - filled > chunk.remaining()) {
-                int available = chunk.remaining();
-                chunk.get(bytes, filled, available);
-                filled += available;
-                chunk = ByteBuffer.wrap(rest[next++]);
+            while (count - filled > chunk.length - position) {
+                System.arraycopy(chunk, position, bytes, filled, chunk.length - position);
+                filled += chunk.length - position;
+                beginNextChunk();
             }
-            chunk.get(bytes, filled, count - filled);
+            System.arraycopy(chunk, position, bytes, filled, count - filled);
+            position += count - filled;
             return bytes;
+        }
+
+        private void beginNextChunk() {
+            chunk = rest[next++];
+            position = 0;
         }
     }
 }

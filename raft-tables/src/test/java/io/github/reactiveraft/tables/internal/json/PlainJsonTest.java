@@ -2,6 +2,7 @@ package io.github.reactiveraft.tables.internal.json;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.github.reactiveraft.tables.Default;
 import io.github.reactiveraft.tables.StoredAs;
@@ -130,6 +131,7 @@ class PlainJsonTest {
             byte[] json = TYPE.encodeAny(value, Scope.STRICT);
 
             assertThat(TYPE.encode(value, Scope.STRICT)).isEqualTo(json);
+            assertThat(TYPE.encodeTagged(value)).isEqualTo(Json.tagged("Everything", json));
             assertThat(TYPE.decode(json)).isEqualTo(value);
             plainCount += TYPE.encodePlain(value) != null && TYPE.decodePlain(json, false) != null ? 1 : 0;
         }
@@ -151,6 +153,21 @@ class PlainJsonTest {
             }
         }
         assertThat(acceptedCount).isGreaterThan(1_000);
+    }
+
+    @Test
+    void tagIsRecognisedExactlyWhenItIsRead() {
+        for (String name : List.of("result", "resul", "results", "", "res\u00fclt", "r\\u0065sult")) {
+            for (int attempt = 0; attempt < 1_000; attempt++) {
+                byte[] json = damaged(Json.tagged(name, Json.utf8("{}")));
+                if (catchThrowable(() -> Json.tagOf(json)) == null) {
+                    assertThat(Json.hasTag(json, "result"))
+                            .isEqualTo(Json.tagOf(json).equals("result"));
+                } else {
+                    assertThatThrownBy(() -> Json.hasTag(json, "result")).isInstanceOf(InvalidValueException.class);
+                }
+            }
+        }
     }
 
     /** With one byte inserted, replaced or removed, or cut off. */

@@ -14,6 +14,20 @@ import org.junit.jupiter.api.Test;
 class ChangesTest {
 
     @Test
+    void numberOfEveryLengthIsWrittenWhole() {
+        for (long power = 1; power <= Long.MAX_VALUE / 10; power *= 10) {
+            for (long number : new long[] {power, 10 * power - 1, Long.MAX_VALUE}) {
+                assertThat(Changes.removal("table/ë", number, Json.utf8("1"), null, true)
+                                .json())
+                        .isEqualTo("{\"topic\":\"table/ë\",\"number\":" + number + ",\"key\":1,\"expired\":true}");
+                assertThat(Changes.event("event/E", number, new byte[][] {{'1'}})
+                                .json())
+                        .isEqualTo("{\"topic\":\"event/E\",\"number\":" + number + ",\"value\":1}");
+            }
+        }
+    }
+
+    @Test
     void aChangeThatSharesItsValueIsLikeOneFromTheWire() {
         Codec<ServiceMessage> codec = ServiceMessage.codecs().resultCodec();
         JsonMessage change =

@@ -3,6 +3,7 @@ package io.github.reactiveraft.tables.internal.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -37,6 +38,26 @@ class StoredRowTest {
                     Arrays.copyOf(whole, end), new byte[][] {Arrays.copyOfRange(whole, end, whole.length)});
 
             assertThat(new long[] {in.readLong(), in.readByte(), in.readInt()}).containsExactly(-2, 7, 300);
+        }
+    }
+
+    @Test
+    void lowerHalfOfALongHasNoSign() {
+        byte[] bytes = ByteBuffer.allocate(Long.BYTES).putLong(0x1_8000_0000L).array();
+
+        assertThat(new ValueChunks.Reader(bytes, new byte[0][]).readLong()).isEqualTo(0x1_8000_0000L);
+    }
+
+    @Test
+    void textsAndArraysAreReadAcrossTheEndOfAChunk() {
+        byte[] whole = "Zoëabcd".getBytes(StandardCharsets.UTF_8);
+        for (int end = 0; end <= whole.length; end++) {
+            var in = new ValueChunks.Reader(
+                    Arrays.copyOf(whole, end), new byte[][] {{}, Arrays.copyOfRange(whole, end, whole.length)});
+
+            assertThat(in.readText(4)).isEqualTo("Zoë");
+            assertThat(in.read(3)).containsExactly('a', 'b', 'c');
+            assertThat(in.readText(1)).isEqualTo("d");
         }
     }
 }

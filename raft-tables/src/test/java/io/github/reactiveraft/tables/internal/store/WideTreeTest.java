@@ -163,6 +163,25 @@ class WideTreeTest {
         assertThat(former).noneMatch(met::contains);
     }
 
+    /** Narrower nodes would take more memory than is counted, and more levels than a path can name. */
+    @Test
+    void leafThatLosesItsKeysKeepsAtLeastEight() {
+        TreeNode<Integer, Integer> root = TreeNode.empty(Integer::compare);
+        long first = 0;
+        for (int key = 1_000; key > 0; key--) {
+            root = root.changed(first, true, key, key).asRoot();
+        }
+
+        for (int key = 1; !root.isLeaf(); key++) {
+            TreeNode<Integer, Integer> leaf = root;
+            while (!leaf.isLeaf()) {
+                leaf = leaf.child(0);
+            }
+            assertThat(leaf.size).isBetween(8, 31);
+            root = root.changed(first, false, key, null).asRoot();
+        }
+    }
+
     @Test
     void slotServesOnlyItsOwnKeyAndVersion() {
         WideTree<byte[], Integer> tree = WideTree.empty(SortOrder.BYTES);

@@ -229,8 +229,10 @@ public final class WatchRegistry<R> {
         ring.add(index, changes, TopicIndex.bytesOf(withTopics));
         lastApplied = index;
         if (!changes.isEmpty()) {
-            endAll(WatchCursor::hasMissedChanges, this::compacted);
-            cursors.forEach(cursor -> cursor.added(firstNew));
+            if (!cursors.isEmpty()) {
+                endAll(WatchCursor::hasMissedChanges, this::compacted);
+                cursors.forEach(cursor -> cursor.added(firstNew));
+            }
             hasAdvanced = true;
             findFirstChanges();
             topics.added(withTopics, ring.addedBytes() - bytesBefore);
