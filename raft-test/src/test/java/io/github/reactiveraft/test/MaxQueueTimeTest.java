@@ -147,6 +147,23 @@ class MaxQueueTimeTest {
         StepVerifier.create(cluster.drive(remote.submit(new Store(TEXT)))).verifyError(RaftException.Overloaded.class);
     }
 
+    @Test
+    void shardIsHeldAndReleasedForAnExportWhileItRefusesOtherCommands() {
+        start(LIMIT, Bottleneck.HANDLER);
+        ServiceClient remote = client(Place.REMOTE);
+        StepVerifier.create(cluster.drive(remote.submit(new Store(TEXT)).then()))
+                .verifyComplete();
+        ServiceClient local = client(Place.LEADER);
+        Flux.range(0, 4 * CAPACITY).flatMap(n -> local.submit(new Store(TEXT))).subscribe();
+        cluster.advance(Duration.ofMillis(1_200));
+        StepVerifier.create(cluster.drive(remote.submit(new Store(TEXT)))).verifyError(RaftException.Overloaded.class);
+
+        StepVerifier.create(cluster.drive(
+                        remote.submit(new BuiltIn.Hold()).flatMap(hold -> remote.submit(new BuiltIn.Release(hold)))))
+                .expectNextCount(1)
+                .verifyComplete();
+    }
+
     @ParameterizedTest
     @EnumSource
     void clusterStaysBusyWhileItRefuses(Place place) {
@@ -180,16 +197,18 @@ class MaxQueueTimeTest {
     }
 
     @Test
-    void onlyTheCommandsThatKeepAWorkersLeaseAreUrgent() {
+    void onlyTheCommandsThatKeepALeaseOrHoldAShardAreUrgent() {
         start(LIMIT, Bottleneck.HANDLER);
         Stream<Object> commands = Stream.of(
                 new BuiltIn.Acknowledge("mailer", 1, 0, false),
                 new BuiltIn.Settle("mailer", 1, List.of(), 0, 1, false),
                 new BuiltIn.Claim("mailer"),
+                new BuiltIn.Hold(),
+                new BuiltIn.Release(1),
                 new Store(TEXT));
 
         assertThat(commands.map(Signature::message).map(SERVICE.machine()::bypassesCommandQueues))
-                .containsExactly(true, true, true, false);
+                .containsExactly(true, true, true, true, true, false);
     }
 
     private void start(Duration limit, Bottleneck bottleneck) {

@@ -8,6 +8,7 @@ import io.github.reactiveraft.tables.internal.schema.Definition;
 import io.github.reactiveraft.tables.internal.schema.Handler;
 import io.github.reactiveraft.tables.internal.schema.Schema;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -30,6 +31,14 @@ public final class ClientCommands {
                     CLAIM, ACKNOWLEDGE, SETTLE, REPORT, TARGET)
             .collect(Collectors.toUnmodifiableMap(Handler::name, handler -> handler));
 
+    private static final Set<String> URGENT = CommandRunner.signatures(
+                    BuiltIn.Claim.class,
+                    BuiltIn.Acknowledge.class,
+                    BuiltIn.Settle.class,
+                    BuiltIn.Hold.class,
+                    BuiltIn.Release.class)
+            .keySet();
+
     private ClientCommands() {}
 
     private static <C> Handler<Transaction> handler(Class<C> type, BiFunction<C, Transaction, @Nullable Object> run) {
@@ -42,9 +51,12 @@ public final class ClientCommands {
         return BUILT_IN.getOrDefault(name, definition.commands().get(name));
     }
 
-    /** Whether a command takes, renews or releases the lease of a worker. */
-    static boolean keepsLease(String name) {
-        return name.equals(CLAIM.name()) || name.equals(ACKNOWLEDGE.name()) || name.equals(SETTLE.name());
+    /**
+     * Whether a command takes, renews or releases a lease, whose refusal would add to an overload. A worker that loses
+     * its lease repeats effects, and a shard serves no command until all are held for a backup, and it is released.
+     */
+    static boolean isUrgent(String name) {
+        return URGENT.contains(name);
     }
 
     static boolean takesKey(String name) {

@@ -141,10 +141,9 @@ public final class ServiceMachine
         new CommandCheck(binding, execution.isSwitchedOn()).validate(json);
     }
 
-    /** A worker that loses its lease repeats effects, which adds to the overload. */
     @Override
     public boolean bypassesCommandQueues(ServiceMessage message) {
-        return ClientCommands.keepsLease(Json.tagOf(JsonMessage.bytesOf(message)));
+        return ClientCommands.isUrgent(Json.tagOf(JsonMessage.bytesOf(message)));
     }
 
     @Override
