@@ -66,6 +66,7 @@ class PostgresRoundTripTest extends HostFixture {
             SELECT 100 + n, t, t, t FROM unnest(ARRAY['\\N', '\\.', E'\\n\\\\. \\n', 'NULL', '"', '""', '"a', $$'007$$, $$'$$, '=1+1',
                 ' ', ' a ', E'a\\tb', E'a\\r\\nb\\rc\\n', E'\\b\\f\\013', 'C:\\new\\', 'a,b;c|d', 'Zoë 😀', U&'\\FEFFa', '#'])
                 WITH ORDINALITY AS texts (t, n);
+        UPDATE customers SET tags = ARRAY(SELECT chr(n) FROM generate_series(1, 255) n) WHERE id = 101;
         """;
 
     private static final Service SERVICE = Service.named("crm")

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.time.LocalDate;
+import java.time.Period;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -32,9 +33,12 @@ class TableDialectsTest extends HostFixture {
 
     record Reading(BigDecimal value, Optional<LocalDate> day) {}
 
+    record Word(Optional<List<String>> forms, Optional<String> use, Optional<Period> age) {}
+
     private static final Service SERVICE = Service.named("crm")
             .table(Table.of("customers", Long.class, Customer.class))
             .table(Table.of("readings", Long.class, Reading.class))
+            .table(Table.of("words", String.class, Word.class))
             .build();
 
     @BeforeEach
@@ -96,6 +100,40 @@ class TableDialectsTest extends HostFixture {
                 """);
         assertThat(load(HEADER + "6,,,\n7,a,b\n", "--plain").out())
                 .contains("Line 2, name: the cell is NULL", "Line 3: the row has 3 cells");
+    }
+
+    @Test
+    void controlCharactersAtTheEndsOfAnArraysElementsStay() {
+        raft("table import words - --plain", "key,forms\na,\"{\u0001,x\u001F, \u0002y\t}\"\n")
+                .done();
+
+        assertThat(raft("table export words").done()).contains("[\"\\u0001\",\"x\\u001F\",\"\\u0002y\"]");
+    }
+
+    @Test
+    void noRowOfADatabaseIsTakenForABlankLineOrAHeader() {
+        assertThat(raft("table import words - --plain", "key\n\"\"\n\n").out())
+                .contains("Line 3, key: the cell is NULL", "1 inserted");
+        assertThat(raft("table import words - --format text", "key\n\n\\N\n").out())
+                .contains("Line 3, key: the cell is NULL", "1 already there");
+        assertThat(raft("table import words - --plain --header key,use", "key,use\n\n")
+                        .out())
+                .contains("Line 1: the row repeats the header", "0 inserted", "1 bad");
+
+        raft("table import words - --plain", "key,use\nkey,use\n").done();
+
+        assertThat(raft("table export words --plain --columns key,use --no-header")
+                        .done())
+                .isEqualTo("\"\",\nkey,use\n");
+    }
+
+    @Test
+    void emptyTextIsNoPeriodAndInfinityGetsACast() {
+        assertThat(raft("table import words - --plain", "key,age\na,\"\"\n").out())
+                .contains("Line 2, age: '' is not a valid Period");
+        assertThat(raft("table import readings - --plain", "key,value,day\n1,1,-infinity\n")
+                        .out())
+                .contains("nullif(column, '-infinity')");
     }
 
     @Test

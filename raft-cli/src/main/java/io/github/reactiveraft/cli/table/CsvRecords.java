@@ -22,8 +22,10 @@ final class CsvRecords implements Records {
     private final Iterator<CsvRecord> records;
     private final long firstLine;
 
-    /** The positions of the cells in the last row that are NULL. */
-    private final BitSet nulls = new BitSet();
+    /** The positions of the cells in the last row that are in quotes. The parser tells nothing of an empty line. */
+    private final BitSet quoted = new BitSet();
+
+    private final @Nullable String nullText;
 
     private long line;
 
@@ -31,6 +33,7 @@ final class CsvRecords implements Records {
     CsvRecords(Reader text, long firstLine, char separator, boolean allowsSpaces, @Nullable String nullText) {
         this.firstLine = firstLine;
         this.line = firstLine - 1;
+        this.nullText = nullText;
         CsvRecordHandler handler = CsvRecordHandler.builder()
                 .maxFields(MAX_COLUMNS)
                 .maxFieldSize(FileRow.MAX_CHARS)
@@ -38,7 +41,7 @@ final class CsvRecords implements Records {
                 .fieldModifier(new FieldModifier() {
                     @Override
                     public String modify(long start, int position, boolean isQuoted, String cell) {
-                        nulls.set(position, !isQuoted && cell.equals(nullText));
+                        quoted.set(position, isQuoted);
                         return cell;
                     }
                 })
@@ -58,14 +61,18 @@ final class CsvRecords implements Records {
     @Override
     public @Nullable List<@Nullable String> next() {
         try {
-            nulls.clear();
+            quoted.clear();
             if (!records.hasNext()) {
                 return null;
             }
             CsvRecord record = records.next();
             line = firstLine - 1 + record.getStartingLineNumber();
             List<@Nullable String> cells = new ArrayList<>(record.getFields());
-            nulls.stream().forEach(position -> cells.set(position, null));
+            for (int position = 0; position < cells.size(); position++) {
+                if (!quoted.get(position) && record.getField(position).equals(nullText)) {
+                    cells.set(position, null);
+                }
+            }
             return cells;
         } catch (CsvParseException malformed) {
             if (malformed.getCause() instanceof IllegalArgumentException ofText) {

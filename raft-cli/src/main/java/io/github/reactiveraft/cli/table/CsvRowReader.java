@@ -65,10 +65,10 @@ final class CsvRowReader implements RowReader {
         return null;
     }
 
-    /** A row of a database may have nothing but empty texts and NULL. */
+    /** A row of a database may have nothing but empty texts and NULL. If it has one cell, it may be an empty line. */
     private boolean isBlank(List<String> record) {
         return isOfDatabase
-                ? record.equals(List.of(""))
+                ? layout.header().size() > 1 && record.equals(List.of(""))
                 : record.stream().allMatch(cell -> Cells.stripped(cell).isEmpty());
     }
 
@@ -108,7 +108,9 @@ final class CsvRowReader implements RowReader {
                         position < record.size() && !record.get(position).isBlank())) {
             return Optional.of("a cell is in a column without a name: name it, or add --ignore-column ''");
         }
-        boolean isHeader = record.size() == width
+        // A database writes its header only in the first line, and a row may have the same texts.
+        boolean isHeader = (!isOfDatabase || records.line() == 1)
+                && record.size() == width
                 && record.subList(1, width).equals(layout.header().subList(1, width))
                 && record.get(0).replace("\uFEFF", "").equals(layout.header().get(0));
         return isHeader ? Optional.of("the row repeats the header") : Optional.empty();

@@ -23,6 +23,7 @@ final class PostgresValues {
     private static final Pattern COLLECTION = Pattern.compile("(?:List|Set|SortedSet)<(?:Optional<(.*)>|(.*))>");
     private static final Pattern BOUNDS = Pattern.compile("\\[-?\\d+:");
 
+    private static final Pattern OUTER_SPACES = Pattern.compile("^\\s++|(?<!\\s)\\s++\\z");
     private static final Pattern INTERVAL = Pattern.compile("(?:([-+]?\\d+) years? ?)?(?:([-+]?\\d+) mons? ?)?"
             + "(?:([-+]?\\d+) days? ?)?(?:([-+]?)(\\d+):([0-5]\\d):([0-5]\\d(?:\\.\\d{1,9})?))?");
 
@@ -87,7 +88,7 @@ final class PostgresValues {
             } else if (next == '"' || isInQuotes) {
                 isInQuotes ^= next == '"';
             } else if (next == ',' && depth == 0) {
-                elements.add(array.substring(start, i).trim());
+                elements.add(withoutSpaces(array.substring(start, i)));
                 start = i + 1;
             } else {
                 depth += next == '{' ? 1 : next == '}' ? -1 : 0;
@@ -96,8 +97,13 @@ final class PostgresValues {
         if (isInQuotes || isEscaped || depth != 0) {
             throw noArray(array);
         }
-        elements.add(array.substring(start, array.length() - 1).trim());
+        elements.add(withoutSpaces(array.substring(start, array.length() - 1)));
         return elements;
+    }
+
+    /** PostgreSQL puts no quotes around other control characters, so those belong to the element. */
+    private static String withoutSpaces(String element) {
+        return OUTER_SPACES.matcher(element).replaceAll("");
     }
 
     private static IllegalArgumentException noArray(String cell) {
@@ -131,7 +137,7 @@ final class PostgresValues {
             return cell;
         }
         Matcher parts = INTERVAL.matcher(cell);
-        if (!parts.matches()) {
+        if (cell.isEmpty() || !parts.matches()) {
             throw new IllegalArgumentException(InvalidValueException.quoted(cell) + " is not a valid " + type
                     + ", such as " + (type.equals("Period") ? "P1Y2M3D" : "PT1H30M")
                     + ". In PostgreSQL, SET intervalstyle = postgres");

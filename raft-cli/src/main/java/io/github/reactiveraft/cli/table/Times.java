@@ -110,6 +110,8 @@ final class Times {
     private String advice(String cell) {
         if (cell.matches("\\d{5}([.,]\\d+)?")) {
             return ", but may be a spreadsheet's number for one: format the column as a date, and save it again";
+        } else if (cell.matches("-?infinity")) {
+            return ": make the field an Optional, and in PostgreSQL, cast it with nullif(column, '" + cell + "')";
         }
         return given.isEmpty()
                 ? " in ISO form: correct it, or name its form, as in --date-format d/M/yyyy or --date-format 'M/d/yyyy H:mm'"
