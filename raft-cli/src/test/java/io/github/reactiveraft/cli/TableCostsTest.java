@@ -197,4 +197,18 @@ class TableCostsTest extends HostFixture {
         assertThat(Files.readString(root.resolve("state"), StandardCharsets.ISO_8859_1))
                 .doesNotContain("SECRET");
     }
+
+    @Test
+    void erasureListsTheResultsOfOtherClientsButNoneOfTheCommandLine() {
+        Service service = create(2);
+        raft("call Shout {\"shelf\":\"secret\"} --group notes").done();
+        raft("table import notes - --group notes", "shelf,row,value\na,1,x\n").done();
+        raft("table export notes --group notes").done();
+
+        assertThat(raft("erase --group notes").done()).doesNotContain("stored results");
+
+        ServiceClient client = service.client(first(), "notes");
+        client.submit(new Shout("secret")).block(LIMIT);
+        assertThat(raft("erase --group notes").done()).containsOnlyOnce("stored results of commands (sessions: 1)");
+    }
 }

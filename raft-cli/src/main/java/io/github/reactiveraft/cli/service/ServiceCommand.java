@@ -102,8 +102,13 @@ public abstract class ServiceCommand extends ConnectedCommand {
     /** Sends a command, whose result the service will not keep when the work with this client is over. */
     protected final Mono<ServiceMessage> submit(
             RaftClient<ServiceMessage, ServiceMessage, ServiceMessage> client, ServiceMessage command) {
-        withResults.add(client);
+        dropResultsLater(client);
         return client.submit(command);
+    }
+
+    /** For a client whose commands are sent by other code. */
+    protected final void dropResultsLater(RaftClient<?, ?, ?> client) {
+        withResults.add(client);
     }
 
     /**

@@ -125,6 +125,9 @@ final class TableExportCommand extends ServiceCommand {
                 excerpt.get().rows().forEach(row -> rows.onRow(table, row.key(), row.value(), row.expiresAt()));
                 return;
             }
+            if (shards.size() > 1) {
+                shards.forEach(this::dropResultsLater);
+            }
             try (LiveBackups backups = new LiveBackups(shards)) {
                 backups.read(rows, byteCount -> tellProgress(rows, byteCount));
             }

@@ -393,12 +393,12 @@ public final class Replica<C, R> {
         return sessions.replyBytes();
     }
 
-    /** How many sessions keep results, and when the last of them times out. */
+    /** How many sessions keep results with data, and when the last of them times out. */
     public record StoredResults(int sessionCount, Instant expireAt) {}
 
     public StoredResults storedResults() {
         LongSummaryStatistics heard = sessions.oldestFirst().stream()
-                .filter(session -> session.replies().byteCount() > 0)
+                .filter(session -> session.replies().hasResultOtherThan(DataCheck.of(execution)::isEmptyResult))
                 .mapToLong(Session::lastHeard)
                 .summaryStatistics();
         return heard.getCount() == 0
