@@ -224,6 +224,21 @@ class HostErasureTest {
         assertThat(busy).isLessThan(idle.multipliedBy(2));
     }
 
+    @Test
+    void erasureDoesNotWaitForTheRegularCleanupOfJournals() {
+        List<String> catalog = List.of(HostAdmin.CATALOG_GROUP);
+        create("g1", "h2");
+        create("g2", "h2");
+        Duration withoutJournal = timeOfErasure(catalog);
+        fillJournal("h2", "g1", "g2");
+        // A host creates one journal in 10 seconds at most. The erasure begins the pause between two cleanups.
+        hosts.advance(Duration.ofSeconds(10));
+        timeOfErasure(catalog);
+        fillJournal("h2", "g1", "g2");
+
+        assertThat(timeOfErasure(catalog)).isLessThan(withoutJournal.plusSeconds(2));
+    }
+
     private Mono<Void> moved(GroupSpec spec) {
         return client.admin()
                 .moveGroup(spec)
