@@ -1,6 +1,7 @@
 package io.github.reactiveraft.cli.table;
 
 import io.github.reactiveraft.tables.internal.protocol.Import;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A row of a file on its way into a table. One thread at a time uses it. */
@@ -16,6 +17,9 @@ final class FileRow {
 
     /** Null while it has not been written or refused. */
     Import.@Nullable Result result;
+
+    /** Negative while it is not known. */
+    int shard = -1;
 
     /** Whether it was sent, but the answer is lost. */
     boolean isUnknown;
@@ -33,6 +37,10 @@ final class FileRow {
     /** @param field empty if the cause is the row as a whole */
     static FileRow bad(long line, String field, String cause) {
         return new FileRow(line, null, Import.Result.of(Import.Verdict.BAD, field, cause));
+    }
+
+    static int charCount(List<FileRow> rows) {
+        return rows.stream().mapToInt(FileRow::charCount).sum();
     }
 
     int charCount() {

@@ -5,33 +5,52 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.tables.internal.json.InvalidValueException;
 import io.github.reactiveraft.tables.internal.json.KeyLayout;
+import io.github.reactiveraft.tables.internal.json.ShardKey;
 import io.github.reactiveraft.tables.internal.protocol.Import;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Takes a file through an import. It reads the next batch while the last one is on its way. */
+/** Takes a file through an import. It reads on while batches are in flight, and counts them in their order. */
 final class ImportRun {
 
     /** A batch ends with the row that reaches this size. */
-    private static final int BATCH_CHARS = 256 << 10;
+    static final int BATCH_CHARS = 256 << 10;
+
+    // These bound what is in flight, and so the heap.
+    private static final int MAX_BATCHES = 16;
+    private static final int MAX_CHARS = 2 << 20;
+
+    /** So many batches must be finished for each one in flight. */
+    private static final int FINISHED_PER_BATCH = 4;
 
     private final RowReader file;
     private final KeyLayout keys;
     private final RowSender sender;
     private final ImportTally tally;
     private final SeenHashes seen;
+    private final Queue<Batch> inFlight = new ArrayDeque<>();
+    private int finishedCount;
     private long lastLine;
     private boolean isAtEnd;
 
     /** Why the rest of the file cannot be read. */
     private @Nullable String unreadable;
+
+    /** @param isStrict whether no batch may follow the one that exceeds it, not even one that is already in flight */
+    record BadRowLimit(long count, boolean isStrict) {}
+
+    /** @param badCount how many of its rows count as bad until it is finished */
+    private record Batch(
+            List<FileRow> rows, int charCount, long badCount, CompletableFuture<Optional<RaftException>> sent) {}
 
     ImportRun(RowReader file, KeyLayout keys, RowSender sender, ImportTally tally, SeenHashes seen) {
         this.keys = keys;
@@ -48,31 +67,62 @@ final class ImportRun {
      * @param progress gets the number of rows so far, after each batch
      * @return the failure of the cluster that has stopped it
      */
-    Optional<RaftException> run(long maxBadCount, LongConsumer progress) throws IOException {
+    Optional<RaftException> run(BadRowLimit limit, LongConsumer progress) throws IOException {
+        Optional<RaftException> failure = Optional.empty();
         long rowCount = 0;
-        List<FileRow> batch = nextBatch();
-        while (!batch.isEmpty()) {
-            CompletableFuture<Optional<RaftException>> sent = sender.send(batch);
-            List<FileRow> next = nextBatch();
-            Optional<RaftException> failure = sent.join();
-            refuseSharedUniques(batch);
-            tally.add(batch, failure);
-            if (tally.badCount() > maxBadCount && !next.isEmpty()) {
+        List<FileRow> next = nextBatch();
+        while (!tally.isStopped() && !(next.isEmpty() && inFlight.isEmpty())) {
+            boolean hasTooManyBad = finishedCount > 0 && tally.badCount() > limit.count();
+            if (hasTooManyBad && (inFlight.isEmpty() || sender.isDryRun())) {
                 tally.stop(
-                        next.get(0).line,
-                        "More than " + maxBadCount + " rows are bad: correct them, or raise --max-bad-rows");
+                        (inFlight.isEmpty() ? next : inFlight.element().rows()).get(0).line,
+                        "More than " + limit.count() + " rows are bad: correct them, or raise --max-bad-rows");
+            } else if (!next.isEmpty() && hasRoom(limit)) {
+                long badCount = next.stream()
+                        .filter(row -> limit.isStrict() || row.result != null)
+                        .count();
+                inFlight.add(new Batch(next, FileRow.charCount(next), badCount, sender.send(next)));
+                next = nextBatch();
+            } else {
+                rowCount += inFlight.element().rows().size();
+                failure = finishOldest();
+                if (!tally.isStopped()) {
+                    progress.accept(rowCount);
+                }
             }
-            if (tally.isStopped()) {
-                return failure;
-            }
-            rowCount += batch.size();
-            progress.accept(rowCount);
-            batch = next;
         }
-        if (unreadable != null) {
+        for (Batch later : inFlight) {
+            Optional<RaftException> itsFailure = later.sent().join();
+            if (!sender.isDryRun()) {
+                // It may have been written in part, which the summary has to say.
+                tally.add(later.rows(), itsFailure);
+            }
+        }
+        if (unreadable != null && !tally.isStopped()) {
             tally.stop(lastLine + 1, unreadable);
         }
-        return Optional.empty();
+        return failure;
+    }
+
+    /**
+     * Whether a further batch may be sent. An import that stops cannot call back what is in flight, so that is only a
+     * small share of what has gone well. A single shard takes one batch at a time anyway.
+     */
+    private boolean hasRoom(BadRowLimit limit) {
+        int most = Math.min(MAX_BATCHES, Math.min(2 * sender.shardCount() - 1, finishedCount / FINISHED_PER_BATCH));
+        return inFlight.isEmpty()
+                || (inFlight.size() < most
+                        && inFlight.stream().mapToInt(Batch::charCount).sum() < MAX_CHARS
+                        && inFlight.stream().mapToLong(Batch::badCount).sum() <= limit.count() - tally.badCount());
+    }
+
+    private Optional<RaftException> finishOldest() throws IOException {
+        Batch batch = inFlight.remove();
+        Optional<RaftException> failure = batch.sent().join();
+        refuseSharedUniques(batch.rows());
+        tally.add(batch.rows(), failure);
+        finishedCount++;
+        return failure;
     }
 
     /** The rows before a place that cannot be read are still imported, so that the summary can say where that is. */
@@ -83,7 +133,7 @@ final class ImportRun {
                 FileRow row = file.next();
                 isAtEnd = row == null;
                 if (row != null) {
-                    batch.add(unlessRepeated(row));
+                    batch.add(placedUnlessRepeated(row));
                     charCount += row.charCount();
                     lastLine = row.line;
                 }
@@ -95,9 +145,17 @@ final class ImportRun {
         return batch;
     }
 
-    /** Otherwise the later row would silently replace the earlier one, or pass for one that was there before. */
-    private FileRow unlessRepeated(FileRow row) throws IOException {
-        long first = row.content == null ? row.line : seen.firstLine(storedKey(row.content), row.line);
+    /** A repeated key would silently replace the earlier row, or pass for one that was there before. */
+    private FileRow placedUnlessRepeated(FileRow row) throws IOException {
+        if (row.content == null) {
+            return row;
+        }
+        byte[] key = storedKey(row.content);
+        // A record's constructor may change the key, and a row that was sent astray would lose its place in the order.
+        if (sender.shardCount() == 1 || !keys.isRecord()) {
+            row.shard = ShardKey.shardOfBytes(key, sender.shardCount());
+        }
+        long first = seen.firstLine(key, row.line);
         return first == row.line ? row : FileRow.bad(row.line, "", "line " + first + " has the same key");
     }
 

@@ -75,7 +75,7 @@ public final class ShardKey {
     }
 
     /** FNV-1a, whose low bits are weak, and then MurmurHash3's finalizer. Stored rows rely on it: never change it. */
-    static int shardOfBytes(byte[] key, int shardCount) {
+    public static int shardOfBytes(byte[] key, int shardCount) {
         long hash = FNV_OFFSET;
         for (byte each : key) {
             hash = (hash ^ Byte.toUnsignedLong(each)) * FNV_PRIME;
