@@ -87,7 +87,10 @@ record RequestKey(String value, @Nullable String user, List<String> credentials)
                 : credentials;
     }
 
-    /** What identifies the request. A random key does so alone, whatever credentials come with it. */
+    /**
+     * A text that is equal for a request and its repetitions. If the key is random, this leaves out the credentials, so
+     * that a repetition is recognised even after they have changed.
+     */
     String identity() {
         return isRandom() ? prefixWith(List.of()) : prefix();
     }

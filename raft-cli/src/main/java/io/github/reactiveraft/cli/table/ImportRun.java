@@ -145,7 +145,10 @@ final class ImportRun {
         return batch;
     }
 
-    /** A repeated key would silently replace the earlier row, or pass for one that was there before. */
+    /**
+     * Notes the row's shard if that is certain, and turns the row into an error if an earlier line has the same key. It
+     * would otherwise silently replace the earlier row, or pass for one that was in the table before.
+     */
     private FileRow placedUnlessRepeated(FileRow row) throws IOException {
         if (row.content == null) {
             return row;
@@ -159,7 +162,7 @@ final class ImportRun {
         return first == row.line ? row : FileRow.bad(row.line, "", "line " + first + " has the same key");
     }
 
-    /** So 7 and 007 are one key. */
+    /** The key as the table stores it, so that spellings such as 7 and 007 count as one key. */
     private byte[] storedKey(Import.Row row) {
         byte[] json = row.key().getBytes(UTF_8);
         try {

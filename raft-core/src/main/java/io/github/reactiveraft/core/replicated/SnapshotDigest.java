@@ -30,7 +30,10 @@ public record SnapshotDigest(long value, Check check) {
 
     /** What follows if a restored state has another digest. */
     public enum Check {
-        /** Nothing, because a node has run without digests since, and their calculation may have changed. */
+        /**
+         * A difference is ignored. The node has run without digests since it stored this one, so their calculation may
+         * have changed.
+         */
         VOID(0),
         /** The node stops. */
         REQUIRED(1),

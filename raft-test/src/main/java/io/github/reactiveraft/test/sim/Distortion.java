@@ -17,7 +17,10 @@ final class Distortion implements Tuning {
     /** The values with which a cluster must still make progress. Beyond them, only its safety is promised. */
     private record Sane(long least, long most) {}
 
-    /** @param isExtreme whether the values may leave the sane range: down to 1, and up to ten times the most */
+    /**
+     * @param isExtreme whether a limit may leave its {@link Sane} range: down to 1, and up to ten times the range's
+     *     upper end
+     */
     Distortion(RandomGenerator random, boolean isExtreme) {
         for (Limit limit : Limit.values()) {
             Sane sane = sane(limit);

@@ -19,7 +19,10 @@ final class SocketStream {
     private final SimLink link;
     private final SimLink back;
 
-    /** The socket's window limits this. */
+    /**
+     * The deliveries that wait while an acknowledgement cannot get back to the sender. The queue needs no bound of its
+     * own, because the socket sends no more than its window.
+     */
     private final Queue<Runnable> stalled = new ArrayDeque<>();
 
     private long lastArrival;

@@ -20,9 +20,11 @@ final class BrokenConnections {
     private BrokenConnections() {}
 
     /**
-     * The subject becomes the end that more connections fail for, or else the one that is not ready. A member that
-     * gives no report stays the subject.
+     * Makes each problem with a connection name the same one of its two ends: the member that has more broken
+     * connections, or else the one that is not ready. If a member gives no report, it may be dead, so the problems
+     * about it keep naming it.
      *
+     * @param told the problems as the members have reported them
      * @param runs whether a member's replica of a group has given a report
      */
     static List<Problem> blamed(List<Problem> told, BiPredicate<NodeId, String> runs) {

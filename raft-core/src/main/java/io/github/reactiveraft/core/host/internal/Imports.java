@@ -47,7 +47,10 @@ final class Imports {
         this.slots = slots;
     }
 
-    /** The host has started its replicas a while ago, so those that can have a leader know how far they are behind. */
+    /**
+     * Notes whether the host has run for so long that its replicas have heard from their leaders, if they have any.
+     * Until then, a replica that seems up to date may still grow, so imports wait.
+     */
     void hostIsSettled(boolean now) {
         isHostSettled = now;
     }
@@ -85,7 +88,10 @@ final class Imports {
         }
     }
 
-    /** Gives each slot whose state does not fit its {@link ReplicaSlot#refusal}. */
+    /**
+     * Decides on the imports that are pending. If an imported state is too large for the heap, this sets the {@link
+     * ReplicaSlot#refusal} of its replicas.
+     */
     void check(Catalog latest) {
         catalog = latest;
         SortedSet<String> names = new TreeSet<>();

@@ -28,7 +28,7 @@ final class EventQueues {
     private static final int FIRST_ALLOWANCE = 32;
     private static final int HIGHEST_ALLOWANCE = 1_024;
 
-    /** For an event whose key is not known, so that it may be that of any other. */
+    /** The ordering key of an event whose real key is unknown. Such an event is ordered with all other events. */
     static final Object ANY_KEY = new Object();
 
     private final boolean canFetchAgain;
@@ -122,7 +122,10 @@ final class EventQueues {
         return queue.entries.size() == 1 ? Optional.of(entry) : Optional.empty();
     }
 
-    /** The next events of the keys that cannot go on without them. */
+    /**
+     * The numbers of the events to fetch from the cluster again: the next ones of each key whose queue has only numbers
+     * left. It is empty while the memory for events is full.
+     */
     synchronized List<Long> toFetchAgain(int limit) {
         if (drained.isEmpty() || byteCount >= maxBytes) {
             return List.of();

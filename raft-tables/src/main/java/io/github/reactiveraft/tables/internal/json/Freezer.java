@@ -22,8 +22,9 @@ public final class Freezer {
     private final Consumer<String> onReplaced;
 
     /**
-     * @param scope what is hidden
-     * @param onReplaced gets the name of a field whose record has swapped the frozen collection for another one
+     * @param scope names the fields that the schema in force does not have yet, which are set to their defaults
+     * @param onReplaced gets the name of a field if the constructor of its record has replaced the frozen collection,
+     *     for example by a copy, whose order may then differ between replicas
      */
     public Freezer(Scope scope, Consumer<String> onReplaced) {
         this.scope = scope;
@@ -31,8 +32,9 @@ public final class Freezer {
     }
 
     /**
-     * Throws {@link InvalidValueException} if the value cannot be written. Its path names no key, because the order in
-     * which a user's map is walked may differ between replicas.
+     * Returns the frozen form of a value. Throws {@link InvalidValueException} if the value cannot be written. The path
+     * in that error names no key of a map, because replicas may walk a user's map in different orders, and must all
+     * give the same error.
      *
      * @param previous a frozen value of the same type, or null
      */

@@ -79,10 +79,11 @@ final class TreeNode<K, V> {
     }
 
     /**
-     * Copies a path without searching. The result may have too many or too few items, which its parent or
-     * {@link #asRoot} corrects.
+     * Returns a copy in which the key at the end of the path is inserted, replaced or removed. Only the nodes on the
+     * path are copied. The result may have too many or too few items, which its parent or {@link #asRoot} corrects.
      *
-     * @param isNew whether the path ends at the gap for the key, and not at the key
+     * @param path the position on each level, as an earlier search for the key has found it
+     * @param isNew whether the key is absent, so that the path ends where it belongs
      * @param value null to remove the key
      */
     TreeNode<K, V> changed(long path, boolean isNew, K key, @Nullable V value) {

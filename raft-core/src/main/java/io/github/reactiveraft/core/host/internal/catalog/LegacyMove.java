@@ -6,7 +6,10 @@ import io.github.reactiveraft.api.host.GroupSpec;
 import io.github.reactiveraft.api.session.Fields;
 import java.util.Set;
 
-/** Clients of earlier releases do not see all roles of a group, so their moves would drop those. */
+/**
+ * Refuses a move of a group by a client of an earlier release, if the move would drop learners or preferences of the
+ * group that this client cannot see.
+ */
 final class LegacyMove {
 
     /** Releases 0.4 and 0.5 write "update", the spec and one flag. */

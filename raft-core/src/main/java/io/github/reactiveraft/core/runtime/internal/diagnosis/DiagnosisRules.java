@@ -33,10 +33,13 @@ final class DiagnosisRules {
     }
 
     /**
-     * All problems of a full member.
+     * Returns the problems of a node that is a member: those that are known, those with the other members, and the
+     * cause of a missing leader or of a change of the members that waits.
      *
-     * @param members the others, in the order of their names
-     * @param lateHeartbeats how rarely the leader is heard, if that is too rare; else null
+     * @param known the problems that the node has found with itself
+     * @param members the other members, in the order of their names
+     * @param lateHeartbeats the time between the leader's heartbeats if that is so long that the node keeps losing its
+     *     leader; else null
      */
     static List<Problem> complete(
             NodeFacts facts, List<Problem> known, List<MemberFacts> members, @Nullable Duration lateHeartbeats) {

@@ -6,12 +6,13 @@ import io.github.reactiveraft.core.runtime.internal.peer.LinkEstimate;
 import java.util.function.LongSupplier;
 
 /**
- * Decides when running ahead is of use; {@link DraftRules} decide whether it is safe. On the loop only.
+ * Decides when it is of use that a service's leader runs ahead, which means that it executes the next batch of commands
+ * before the former ones are committed. {@link DraftRules} decide whether that is safe. On the loop only.
  *
- * <p>It limits how many bytes of a service's writes may be uncommitted when the next batch begins. If links or disks
- * are full, commands had better wait outside the log, where their callers can still withdraw them. So the limit is the
- * {@link LinkEstimate} of the way to a majority. And nothing runs ahead unless the round trip is what makes a commit
- * long: batches would only wait for each other's syncs.
+ * <p>The uncommitted writes are limited to the {@link LinkEstimate} of the way to a majority, because if links or disks
+ * are full, commands had better wait outside the log, where their callers can still withdraw them. And the leader runs
+ * ahead only if the round trip is what makes a commit long. Otherwise the batches would only wait for each other's
+ * syncs.
  */
 final class RunAheadLimit {
 

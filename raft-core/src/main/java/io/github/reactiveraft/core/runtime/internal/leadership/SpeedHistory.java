@@ -4,12 +4,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The tables of the last rounds.
+ * How fast the members were in the last few rounds of measuring, with one {@link SpeedTable} for each round.
  *
- * @param roundCount grows with each round
- * @param rounds the oldest first
- * @param worst each member's worst figures in those rounds. A member is compared with these of the others, because
- *     figures vary
+ * @param roundCount the number of all rounds so far, including those that are no longer kept
+ * @param rounds the kept tables, the oldest first
+ * @param worst each member's worst figures in the kept rounds. Figures vary, so a member's latest figure is compared
+ *     with the worst ones of the others
  */
 public record SpeedHistory(long roundCount, List<SpeedTable> rounds, SpeedTable worst) {
 

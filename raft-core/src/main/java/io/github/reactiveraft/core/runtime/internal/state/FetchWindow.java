@@ -23,9 +23,12 @@ final class FetchWindow {
 
     private final GroupContext group;
     private final LinkEstimate link;
+
+    // The size and the number of the chunks that are requested and not yet released.
     private long byteCount;
     private int count;
 
+    /** The subscriber of {@link #room} that waits for a release; null if there is none. */
     private @Nullable MonoSink<Void> waiting;
 
     /** Completes when the latest chunk has arrived. */
@@ -46,10 +49,10 @@ final class FetchWindow {
     }
 
     /**
-     * Counts a chunk until its {@link #release}, and adjusts the limit by the time that its answer takes. That fails if
-     * it does not come soon after the one before it.
+     * Requests a chunk, and counts it as under way until its {@link #release}. The time that its answer takes adjusts
+     * the limit. The result fails with a timeout if the chunk does not arrive soon after the chunk before it.
      *
-     * @param request takes the time that all chunks under way may need
+     * @param request sends the request; its argument is a timeout that is long enough for all chunks under way
      */
     <T> Mono<T> track(int chunkBytes, Function<Duration, Mono<T>> request) {
         count++;

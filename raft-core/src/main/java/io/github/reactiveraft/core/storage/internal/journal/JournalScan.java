@@ -106,7 +106,7 @@ final class JournalScan {
         return header.offset() >= neededFrom;
     }
 
-    /** Whether the record is missing that follows the last sync. */
+    /** Whether the journal lacks the end record that is written after each sync, as it may after a crash. */
     boolean isTorn() {
         return isTorn;
     }

@@ -42,7 +42,10 @@ public final class JournalWriter {
     /** The leases by the offset of their first needed record. */
     private final NavigableMap<Long, Lease> needed = new TreeMap<>();
 
-    /** The logs that were closed with their mark in place. */
+    /**
+     * The numbers of the logs that were closed while their {@link JournalMark} may still have named this journal. The
+     * next start of such a log reads the journal, so its file must be kept.
+     */
     private final Set<Long> abandoned = new TreeSet<>();
 
     private List<JournalFile.Write> waiting = new ArrayList<>();

@@ -11,7 +11,7 @@ enum Traffic {
     /** The requests of a client, or the answers to them. */
     CLIENT,
     MEMBER_REQUESTS,
-    /** Each of these streams has only one payload. */
+    /** The answers to another member's requests. Each is a single payload, so a small one may overtake others. */
     MEMBER_ANSWERS;
 
     private static final int SMALL_ANSWER_BYTES = 4 * 1024;
