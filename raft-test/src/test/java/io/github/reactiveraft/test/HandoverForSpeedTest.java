@@ -38,7 +38,7 @@ class HandoverForSpeedTest {
     }
 
     @Seeds(1)
-    void pauseDoublesAcrossLeadersWhileAJobSlowsTheDiskOfEach(RaftClusters clusters) {
+    void cooldownDoublesAcrossLeadersWhileAJobSlowsTheDiskOfEach(RaftClusters clusters) {
         RaftCluster<Long, String, Long> cluster = loaded(clusters);
         List<Long> minutes = new ArrayList<>();
 
@@ -57,7 +57,7 @@ class HandoverForSpeedTest {
     }
 
     @Seeds(2)
-    void pauseHoldsUpNeitherATransferNorAShutdownNorAPreference(RaftClusters clusters) {
+    void cooldownHoldsUpNeitherATransferNorAShutdownNorAPreference(RaftClusters clusters) {
         RaftCluster<Long, String, Long> cluster = loaded(clusters);
         var slow = cluster.leader();
         cluster.slowDisk(slow, 300);
@@ -81,7 +81,7 @@ class HandoverForSpeedTest {
     }
 
     @Seeds(2)
-    void pauseDoesNotHoldAPreferredMemberThatTurnsSlowAgain(RaftClusters clusters) {
+    void cooldownDoesNotHoldAPreferredMemberThatTurnsSlowAgain(RaftClusters clusters) {
         RaftCluster<Long, String, Long> cluster = loaded(clusters);
         var preferred = cluster.leader();
         prefer(cluster, preferred);
@@ -98,7 +98,7 @@ class HandoverForSpeedTest {
     }
 
     @Seeds(2)
-    void pauseDoesNotHoldAMemberThatWasSlowBeforeItLed(RaftClusters clusters) {
+    void cooldownDoesNotHoldAMemberThatWasSlowBeforeItLed(RaftClusters clusters) {
         RaftCluster<Long, String, Long> cluster = loaded(clusters);
         var slow = cluster.leader();
         cluster.slowDisk(slow, 200);
@@ -116,7 +116,7 @@ class HandoverForSpeedTest {
      * It would hand over for its distance if it had been elected, but that does not make it slow where it is chosen.
      */
     @Seeds(2)
-    void pauseHoldsAFarPreferredMemberWhoseJobMakesItSlow(RaftClusters clusters) {
+    void cooldownHoldsAFarPreferredMemberWhoseJobMakesItSlow(RaftClusters clusters) {
         RaftCluster<Long, String, Long> cluster =
                 loaded(clusters.simulated(Sum::new, spec -> spec.probation(Duration.ZERO)));
         var preferred = cluster.leader();

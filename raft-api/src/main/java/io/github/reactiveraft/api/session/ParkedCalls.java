@@ -33,7 +33,7 @@ final class ParkedCalls {
     /** For so many probes the oldest call is taken, so that calls keep their order through an election. */
     private static final int ORDERED_PROBES = 6;
 
-    private final Supplier<Pauses> newPauses;
+    private final Supplier<Pauses> newCooldowns;
     private final LongSupplier nanos;
     private final boolean areStreams;
 
@@ -55,9 +55,9 @@ final class ParkedCalls {
     /**
      * @param areStreams whether a probe may stay silent, so that it has succeeded if it lasts longer than failures took
      */
-    ParkedCalls(Supplier<Pauses> newPauses, LongSupplier nanos, boolean areStreams) {
+    ParkedCalls(Supplier<Pauses> newCooldowns, LongSupplier nanos, boolean areStreams) {
         this.nanos = nanos;
-        this.newPauses = newPauses;
+        this.newCooldowns = newCooldowns;
         this.areStreams = areStreams;
     }
 
@@ -139,7 +139,7 @@ final class ParkedCalls {
 
     private synchronized Pauses pauses() {
         if (pauses == null) {
-            pauses = newPauses.get();
+            pauses = newCooldowns.get();
         }
         return pauses;
     }

@@ -89,8 +89,8 @@ final class Imports {
     }
 
     /**
-     * Decides on the imports that are pending. If an imported state is too large for the heap, this sets the {@link
-     * ReplicaSlot#refusal} of its replicas.
+     * Decides on the imports that are pending. If an imported state is too large for the heap, this sets the
+     * {@link ReplicaSlot#refusal} of its replicas.
      */
     void check(Catalog latest) {
         catalog = latest;

@@ -196,7 +196,7 @@ public final class LocalProblems {
         List<Problem> found = new ArrayList<>();
         group.failing()
                 .problems()
-                .forEach(task -> found.add(facts.own(task.code(), group.self() + " " + task.predicate())));
+                .forEach(task -> found.add(facts.own(task.code(), group.self() + " " + task.description())));
         group.heap().quotaProblem(facts.group()).ifPresent(text -> found.add(facts.own(ProblemCode.QUOTA_FULL, text)));
         sources.execution()
                 .flatMap(LeaderExecution::restartReason)

@@ -35,7 +35,7 @@ final class SpeedProblems {
                                     .filter(members::isPreferred)
                                     .isEmpty());
             if (slow.isPresent()) {
-                String sentence = member + " " + slow.get().predicate() + ". " + remedy(slow.get());
+                String sentence = member + " " + slow.get().describe() + ". " + remedy(slow.get());
                 found.add(Problem.of(ProblemCode.SLOW_MEMBER, subject, Problem.Wording.whole(sentence)));
             } else if (wouldLead && !left.isZero()) {
                 String sentence = member + " has failed or was slow, so it is given no leadership for another "

@@ -61,10 +61,10 @@ final class ForwardWindow {
         /**
          * Emits the outcome of each command, or fails for all. It ends when the node stops.
          *
-         * @param isOverdue tests whether, since the last test, the leader has answered no earlier request, or has
-         *     answered a later one
+         * @param checkOverdue tells whether this request is overdue: the leader has answered a later request, or no
+         *     earlier one since the previous check. So each call changes what the next one compares with
          */
-        Mono<List<BatchOutcome>> send(List<ForwardedCommand> commands, BooleanSupplier isOverdue);
+        Mono<List<BatchOutcome>> send(List<ForwardedCommand> commands, BooleanSupplier checkOverdue);
     }
 
     private final GroupContext group;
@@ -230,7 +230,7 @@ final class ForwardWindow {
             leave(slot);
             return;
         }
-        Mono<List<BatchOutcome>> answer = Mono.defer(() -> link.send(commands, slot))
+        Mono<List<BatchOutcome>> answer = Mono.defer(() -> link.send(commands, slot::checkOverdue))
                 .onErrorResume(
                         cause -> Mono.just(Collections.nCopies(commands.size(), new BatchOutcome.Failed(cause))));
         slot.request.update(starter.apply(
@@ -392,7 +392,7 @@ final class ForwardWindow {
     }
 
     /** One request. Its fields are written under the window's lock. */
-    private final class Slot implements BooleanSupplier {
+    private final class Slot {
         final NodeId leader;
         final List<Caller> callers = new ArrayList<>();
         final Disposable.Swap request = Disposables.swap();
@@ -409,6 +409,8 @@ final class ForwardWindow {
         long bytesInWindow;
 
         long sentAt;
+
+        /** How far the answers had come at the previous {@link #checkOverdue}. */
         long seenAnsweredUpTo;
 
         Slot(NodeId leader) {
@@ -416,8 +418,7 @@ final class ForwardWindow {
         }
 
         /** Whether the request is overdue, as {@link Link#send} defines it. Each call begins a new period. */
-        @Override
-        public boolean getAsBoolean() {
+        boolean checkOverdue() {
             synchronized (ForwardWindow.this) {
                 boolean isOverdue = answeredUpTo > end || answeredUpTo == seenAnsweredUpTo;
                 seenAnsweredUpTo = answeredUpTo;

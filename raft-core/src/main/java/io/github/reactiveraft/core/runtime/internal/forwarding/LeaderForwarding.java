@@ -110,13 +110,13 @@ public final class LeaderForwarding {
                         + " knows, and nothing was sent: try again in a moment");
     }
 
-    private Mono<Bytes> sendAlone(NodeId leader, @Nullable Ticket ticket, Bytes payload, BooleanSupplier isOverdue) {
+    private Mono<Bytes> sendAlone(NodeId leader, @Nullable Ticket ticket, Bytes payload, BooleanSupplier checkOverdue) {
         return ticket == null
                 ? write(leader, answer(leader, new Forward(Kind.SUBMIT, payload)))
                 : writeOnce(
                         leader,
                         new Forward(Kind.SUBMIT_ONCE, ticket, payload),
-                        Mono.defer(() -> isOverdue.getAsBoolean() ? isLost(leader, ticket, payload) : Mono.empty()));
+                        Mono.defer(() -> checkOverdue.getAsBoolean() ? isLost(leader, ticket, payload) : Mono.empty()));
     }
 
     /** The link of the window. */
@@ -141,13 +141,13 @@ public final class LeaderForwarding {
         }
 
         @Override
-        public Mono<List<BatchOutcome>> send(List<ForwardedCommand> commands, BooleanSupplier isOverdue) {
+        public Mono<List<BatchOutcome>> send(List<ForwardedCommand> commands, BooleanSupplier checkOverdue) {
             ForwardedCommand first = commands.get(0);
             if (commands.size() > 1) {
                 return sendTogether(first.leader(), commands);
             }
             Mono<List<BatchOutcome>> outcome = BatchOutcome.of(
-                            sendAlone(first.leader(), first.ticket(), first.payload(), isOverdue))
+                            sendAlone(first.leader(), first.ticket(), first.payload(), checkOverdue))
                     .map(List::of)
                     .contextWrite(first.context());
             return isSupportInDoubt(first) ? Mono.firstWithSignal(askForSupport(first.leader()), outcome) : outcome;

@@ -29,8 +29,8 @@ public final class FailingTasks {
     private final NodeTime time;
     private final List<Supplier<Optional<Failing>>> tasks = new CopyOnWriteArrayList<>();
 
-    /** A task that fails. The predicate follows the name of the node in a sentence. */
-    public record Failing(ProblemCode code, String predicate) {}
+    /** A task that fails. The description follows the name of the node in a sentence. */
+    public record Failing(ProblemCode code, String description) {}
 
     public FailingTasks(String node, NodeTime time) {
         this.node = node;
@@ -104,7 +104,7 @@ public final class FailingTasks {
         }
 
         public Optional<String> problem() {
-            return failing().map(Failing::predicate);
+            return failing().map(Failing::description);
         }
 
         private Optional<Failing> failing() {

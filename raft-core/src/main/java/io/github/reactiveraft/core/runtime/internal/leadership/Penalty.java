@@ -3,8 +3,8 @@ package io.github.reactiveraft.core.runtime.internal.leadership;
 import java.time.Duration;
 
 /**
- * A time that doubles with each repetition of its cause, has a cap, and fades: a member's probation, or a group's pause
- * after a handover for speed.
+ * A time that doubles with each repetition of its cause, has a cap, and fades: a member's probation, or a group's
+ * cooldown after a handover for speed.
  *
  * @param level 1 for the first length, and one more for each doubling; 0 if the cause is only remembered
  * @param at when it began, in nanoseconds

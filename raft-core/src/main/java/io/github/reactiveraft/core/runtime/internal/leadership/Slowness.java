@@ -29,8 +29,8 @@ public record Slowness(Kind kind, Duration own, Duration others, Evidence eviden
         return kind != Kind.DISTANCE;
     }
 
-    /** Says what is slow, with both figures. */
-    public String predicate() {
+    /** Says what is slow, with both figures, in words that follow the member's name in a sentence. */
+    public String describe() {
         String what = switch (kind) {
             case PAUSES -> "is slow because of pauses: it is paused for %s of each second";
             case DISK -> "has a slow disk: a write takes %s";

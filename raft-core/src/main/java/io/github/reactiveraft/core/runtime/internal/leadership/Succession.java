@@ -128,8 +128,8 @@ public final class Succession {
     }
 
     /** For one group. Its clock goes on while that group is idle. */
-    public HandoverPause newPause() {
-        return new HandoverPause(time, this);
+    public HandoverCooldown newCooldown() {
+        return new HandoverCooldown(time, this);
     }
 
     public LeaderPolicy policy() {

@@ -203,7 +203,7 @@ public final class Reporter {
                 replica.understoodVersion(),
                 problems.diagnosisWithoutTasks(),
                 group.failing().problems().stream()
-                        .map(FailingTasks.Failing::predicate)
+                        .map(FailingTasks.Failing::description)
                         .toList(),
                 figures,
                 told.isPresent()

@@ -44,7 +44,7 @@ public enum MessageType {
     SPEED(13),
     /**
      * Tells a voter that its leader hands over or is being shut down, which is no failure. After a handover for speed,
-     * the payload is one byte with the level of the group's pause.
+     * the payload is one byte with the level of the group's cooldown.
      */
     RESIGNING(14),
     /** Asks the leader to submit several commands. Without any, it asks whether the leader knows this message. */

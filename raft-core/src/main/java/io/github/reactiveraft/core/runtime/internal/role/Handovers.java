@@ -11,7 +11,7 @@ import io.github.reactiveraft.core.protocol.Event.HandoverLapsed;
 import io.github.reactiveraft.core.protocol.RaftView;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.leadership.FormerLeader;
-import io.github.reactiveraft.core.runtime.internal.leadership.HandoverPause;
+import io.github.reactiveraft.core.runtime.internal.leadership.HandoverCooldown;
 import io.github.reactiveraft.core.runtime.internal.leadership.HandoverRule.Callers;
 import io.github.reactiveraft.core.runtime.internal.peer.MessageType;
 import io.github.reactiveraft.core.runtime.internal.peer.PeerClients;
@@ -32,13 +32,13 @@ public final class Handovers {
     private final GroupContext group;
     private final PeerClients peers;
     private final FormerLeader formerLeader = new FormerLeader();
-    private final HandoverPause pause;
+    private final HandoverCooldown cooldown;
     private final Sinks.Many<HandOver> effects = Sinks.many().multicast().directBestEffort();
 
-    Handovers(GroupContext group, PeerClients peers, HandoverPause pause) {
+    Handovers(GroupContext group, PeerClients peers, HandoverCooldown cooldown) {
         this.group = group;
         this.peers = peers;
-        this.pause = pause;
+        this.cooldown = cooldown;
     }
 
     /** The successor has the whole log, and can be asked now; on the loop only. */
@@ -61,9 +61,9 @@ public final class Handovers {
         return announcement(Bytes.empty());
     }
 
-    /** Begins the group's pause after a handover for speed, here and on all voters. Is empty. */
-    Mono<Event> beginPause() {
-        return Mono.defer(() -> announcement(Bytes.of(new byte[] {(byte) pause.begin(1)})));
+    /** Begins the group's cooldown after a handover for speed, here and on all voters. Is empty. */
+    Mono<Event> beginCooldown() {
+        return Mono.defer(() -> announcement(Bytes.of(new byte[] {(byte) cooldown.begin(1)})));
     }
 
     private Mono<Event> announcement(Bytes payload) {
@@ -83,16 +83,16 @@ public final class Handovers {
             formerLeader.onResigning();
         }
         if (payload.length() > 0) {
-            pause.begin(payload.buffer().get());
+            cooldown.begin(payload.buffer().get());
         }
     }
 
     void onLeading(RaftView view, Callers callers) {
-        pause.onLeading(view.self(), view.membership(), callers);
+        cooldown.onLeading(view.self(), view.membership(), callers);
     }
 
-    boolean isPausing() {
-        return !pause.timeLeft().isZero();
+    boolean isCoolingDown() {
+        return !cooldown.timeLeft().isZero();
     }
 
     FormerLeader formerLeader() {

@@ -52,7 +52,7 @@ record LeaderReplacement(LeaderContext leadership, LeaderSpeed speed, PeerClient
                 ? leadership.quorumCheck().isFresh(voter)
                 : speed.verdict().faster().containsKey(voter)
                         && takesPart(voter)
-                        && !roles.handovers().isPausing();
+                        && !roles.handovers().isCoolingDown();
     }
 
     /** A majority that does not even answer is the business of the {@link QuorumCheck}. */
@@ -96,7 +96,7 @@ record LeaderReplacement(LeaderContext leadership, LeaderSpeed speed, PeerClient
         roles.candidacy().onGivingWay();
         RaftTiming timing = group.timing();
         return Flux.merge(
-                isForSpeed ? roles.handovers().beginPause() : Mono.empty(),
+                isForSpeed ? roles.handovers().beginCooldown() : Mono.empty(),
                 Mono.just(new HandoverAsked(successor)),
                 Mono.delay(isForSpeed ? timing.electionTimeoutMax() : timing.electionTimeoutMin(), group.loop())
                         .thenReturn(new QuorumLost(leadership.epoch())));

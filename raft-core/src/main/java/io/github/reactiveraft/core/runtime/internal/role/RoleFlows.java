@@ -70,7 +70,7 @@ public final class RoleFlows {
         this.voteRound = new VoteRound(group, peers::voters);
         this.candidacy = new Candidacy(group, views, disk, isAdmitted);
         this.followers = new Followers(group, peers, views, succession);
-        this.handovers = new Handovers(group, peers, succession.newPause());
+        this.handovers = new Handovers(group, peers, succession.newCooldown());
         this.leaderships = view -> new LeaderContext(
                 group,
                 view.epoch(),

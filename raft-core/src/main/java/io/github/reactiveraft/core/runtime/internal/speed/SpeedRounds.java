@@ -162,8 +162,8 @@ final class SpeedRounds {
         if (wasSlow && !isReported(after, member)) {
             succession.probations().onRecovered(member);
         } else if (!wasSlow && isReported(after, member)) {
-            String predicate = Objects.requireNonNull(after.get(member)).predicate();
-            LOG.warn("node={} finds that {} {}", group.logName(), member, predicate);
+            String description = Objects.requireNonNull(after.get(member)).describe();
+            LOG.warn("node={} finds that {} {}", group.logName(), member, description);
         }
     }
 

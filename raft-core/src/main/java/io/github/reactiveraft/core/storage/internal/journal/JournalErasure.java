@@ -63,7 +63,7 @@ public final class JournalErasure {
         try {
             return IdentityFile.read(directory).owner().group().equals(group);
         } catch (IOException | StorageException unreadable) {
-            // An interrupted deletion or restore leaves no identity file, so the directory's name has to tell its group.
+            // An interrupted deletion or restore may leave no identity file. The directory's name must do then.
             String path = directory.locate("");
             String name = path.substring(Math.max(path.lastIndexOf('/'), path.lastIndexOf('\\')) + 1);
             return name.startsWith(group);

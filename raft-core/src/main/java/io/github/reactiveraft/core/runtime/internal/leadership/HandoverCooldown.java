@@ -10,7 +10,7 @@ import java.time.Duration;
  * Keeps a group from handing over for speed again too soon. If the load makes each leader slow, no estimate can see
  * that, and only this ends the round. Each voter has a copy, which the leader updates as it hands over. For one thread.
  */
-public final class HandoverPause {
+public final class HandoverCooldown {
 
     private static final Duration FIRST = Duration.ofMinutes(2);
 
@@ -19,7 +19,7 @@ public final class HandoverPause {
     private Penalty last;
     private boolean isLifted;
 
-    HandoverPause(NodeTime time, Succession succession) {
+    HandoverCooldown(NodeTime time, Succession succession) {
         this.time = time;
         this.succession = succession;
         this.last = Penalty.of(FIRST, 0, time.nanos());
@@ -30,8 +30,8 @@ public final class HandoverPause {
     }
 
     /**
-     * This member becomes the leader. The pause does not hold it if it was slow before it led, because the load is not
-     * the cause then. Nor does it hold one that has been put on probation meanwhile, which doubles as well.
+     * This member becomes the leader. The cooldown does not hold it if it was slow before it led, because the load is
+     * not the cause then. Nor does it hold one that has been put on probation meanwhile, which doubles as well.
      *
      * @param callers those by which this leadership is judged
      */
@@ -41,7 +41,7 @@ public final class HandoverPause {
     }
 
     /**
-     * Begins the next pause, and returns its level.
+     * Begins the next cooldown, and returns its level.
      *
      * @param leastLevel as the leader has told it, because this member may have missed earlier ones
      */

@@ -7,14 +7,14 @@ import java.time.Duration;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-class HandoverPauseTest {
+class HandoverCooldownTest {
 
     private final Bench bench = new Bench();
-    private final HandoverPause pause = bench.succession.newPause();
+    private final HandoverCooldown cooldown = bench.succession.newCooldown();
 
     @Test
     void doublesUpToFifteenMinutes() {
-        assertThat(pause.timeLeft()).isZero();
+        assertThat(cooldown.timeLeft()).isZero();
         assertThat(Stream.generate(this::minutesOfTheNext).limit(6)).containsExactly(2L, 4L, 8L, 15L, 15L, 15L);
     }
 
@@ -30,16 +30,16 @@ class HandoverPauseTest {
     }
 
     @Test
-    void memberThatHasMissedEarlierPausesTakesTheLeadersLevel() {
-        assertThat(pause.begin(3)).isEqualTo(3);
-        assertThat(pause.timeLeft()).hasMinutes(8);
+    void memberThatHasMissedEarlierCooldownsTakesTheLeadersLevel() {
+        assertThat(cooldown.begin(3)).isEqualTo(3);
+        assertThat(cooldown.timeLeft()).hasMinutes(8);
     }
 
     private long minutesOfTheNext() {
-        pause.begin(1);
-        Duration length = pause.timeLeft();
+        cooldown.begin(1);
+        Duration length = cooldown.timeLeft();
         bench.pass(length);
-        assertThat(pause.timeLeft()).isZero();
+        assertThat(cooldown.timeLeft()).isZero();
         return length.toMinutes();
     }
 }
