@@ -1,5 +1,6 @@
 package io.github.reactiveraft.test.replicas;
 
+import io.github.reactiveraft.api.SimpleStateMachine;
 import io.github.reactiveraft.test.replicas.MethodCallScanner.Call;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -118,7 +119,7 @@ public final class Mistake {
     /** Only replicas that were restored from a snapshot differ. */
     public static String forgotten(Class<?> machine, Optional<Difference> part) {
         return LIKELY + "the snapshot forgets " + field(part, "where every command was applied", "behind a snapshot")
-                + ". Write it in " + simple(machine) + ".snapshot() and read it in restore()."
+                + ". " + howToSave(machine, " and read it in restore().")
                 + " If you do that already, the snapshot forgets another field on which this one depends.";
     }
 
@@ -139,7 +140,14 @@ public final class Mistake {
     static String keptOrForgotten(Class<?> machine, Optional<Difference> part) {
         return LIKELY + "restore() does not replace "
                 + field(part, "at the snapshot", "after later commands and a restore of that snapshot")
-                + ". Write it in " + simple(machine) + ".snapshot(), and set or clear it in restore().";
+                + ". " + howToSave(machine, ", and set or clear it in restore().");
+    }
+
+    /** A subclass of {@link SimpleStateMachine} cannot override the snapshot methods, so it needs other advice. */
+    private static String howToSave(Class<?> machine, String inRestore) {
+        return SimpleStateMachine.class.isAssignableFrom(machine)
+                ? "Keep it in the value that you pass to update(), and let the state's codec write and read it."
+                : "Write it in " + simple(machine) + ".snapshot()" + inRestore;
     }
 
     /** A query left something behind. */
