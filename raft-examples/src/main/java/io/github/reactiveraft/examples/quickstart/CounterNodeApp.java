@@ -26,6 +26,7 @@ public final class CounterNodeApp {
                 .orElseThrow();
         Runtime.getRuntime().addShutdownHook(new Thread(() -> node.close().block()));
         System.out.println("Started. Type a number to add it, or stop with Ctrl+C.");
+        node.terminated().subscribe(null, failure -> System.out.println(failure.getMessage()));
         node.leaders().subscribe(change -> change.leader().ifPresent(id -> System.out.println("The leader is " + id)));
 
         Scanner input = new Scanner(System.in, StandardCharsets.UTF_8);
