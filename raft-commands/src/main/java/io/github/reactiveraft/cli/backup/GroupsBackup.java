@@ -46,7 +46,6 @@ public final class GroupsBackup {
     private final List<String> missing = new ArrayList<>();
     private final List<String> torn = new ArrayList<>();
     private final List<String> neverHeld = new ArrayList<>();
-    private boolean isListInDoubt;
 
     /** Hears how a backup goes. */
     public interface Listener {
@@ -123,7 +122,10 @@ public final class GroupsBackup {
                     await(GroupsBackupRun.of(hosts, now, names, this::save, SharedSchedulers.timers()));
             result.deleted().forEach(name -> listener.onWarning(name + " was deleted, so the backup leaves it out"));
             missing.addAll(result.unsaved());
-            isListInDoubt = names.isEmpty() && !isLocalAllowed && !result.isListConfirmed();
+            if (names.isEmpty() && !result.isListConfirmed()) {
+                listener.onWarning("The catalog has no leader, so the backup may lack groups that the host which was"
+                        + " asked does not know: see 'raft hosts', and repeat the backup when the catalog has a leader");
+            }
             if (checksums.isEmpty()) {
                 throw new RaftException.Rejected(
                         defect().orElse("The groups were deleted, so nothing was saved"), null);
@@ -158,10 +160,6 @@ public final class GroupsBackup {
             return Optional.of(
                     "The backup lacks " + missing
                             + ": see 'raft groups --problems'. If a group cannot get a leader, --unsafe-local saves what one replica has");
-        }
-        if (isListInDoubt) {
-            return Optional.of("The catalog has no leader, so the backup may lack groups that the host which was asked"
-                    + " does not know: see 'raft hosts', and repeat the backup when the catalog has a leader");
         }
         return torn.isEmpty() ? Optional.empty() : Optional.of(notOfOneMoment(torn) + "repeat the backup");
     }
