@@ -153,7 +153,7 @@ class CommandAdviceTest extends HostFixture {
         ServiceClient client = jobs().client(first());
         Flux.range(0, 180).concatMap(key -> client.submit(new Fill(key))).blockLast(LIMIT);
         awaitAdvice("QUOTA_LOW", "raise the quota");
-        raft("diagnose").done();
+        assertThat(raft("diagnose").done()).startsWith("There are warnings");
         StepVerifier.create(Flux.range(180, 100).concatMap(key -> client.submit(new Fill(key))))
                 .expectError(Refusal.class)
                 .verify(LIMIT);

@@ -36,13 +36,16 @@ public final class DiagnoseCommand extends ConnectedCommand {
     protected int run() {
         return check(this::ofMain, hosts -> {
             Diagnosis catalog = Objects.requireNonNull(hosts.catalog());
+            ClusterReport report = await(hosts.report());
             Diagnosis healthy = new Diagnosis(
                     Diagnosis.Cause.HEALTHY,
                     List.of(),
-                    "Nothing is wrong with any host or group. Hosts: "
+                    (report.problems().isEmpty() ? "" : "There are warnings. ")
+                            + "Nothing is wrong with any host or group"
+                            + (report.problems().isEmpty() ? "" : " apart from them") + ". Hosts: "
                             + hosts.placement().hosts().size() + ", groups: "
                             + hosts.placement().groups().size());
-            return show(await(hosts.report()), catalog.isHealthy() ? healthy : catalog, hosts.clusterId());
+            return show(report, catalog.isHealthy() ? healthy : catalog, hosts.clusterId());
         });
     }
 
