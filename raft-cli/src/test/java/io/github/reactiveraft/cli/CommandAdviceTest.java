@@ -8,6 +8,7 @@ import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.ForwardingStateMachine;
 import io.github.reactiveraft.api.HeapBudget;
 import io.github.reactiveraft.api.SimpleStateMachine;
+import io.github.reactiveraft.api.session.MemberReport;
 import io.github.reactiveraft.tables.Command;
 import io.github.reactiveraft.tables.Refusal;
 import io.github.reactiveraft.tables.Service;
@@ -224,6 +225,13 @@ class CommandAdviceTest extends HostFixture {
         create("a", "greeter");
         raft("call Hang {\"number\":1} --group a").failed(6);
         awaitAdvice("SLOW_HANDLER", "Do less in one command");
+        assertThat(MemberReport.from(first().group("a", new Echo()).admin(), null)
+                        .block(LIMIT))
+                .flatMap(MemberReport::replicas)
+                .filteredOn(replica -> replica.group().equals("a"))
+                .singleElement()
+                .satisfies(
+                        replica -> assertThat(replica.figures().get("slow-age")).isBetween(0L, 60_000L));
 
         hanging.release(2);
         raft("call Hang {\"number\":2} --group a").done();

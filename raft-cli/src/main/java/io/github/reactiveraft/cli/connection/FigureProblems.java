@@ -1,6 +1,7 @@
 package io.github.reactiveraft.cli.connection;
 
 import io.github.reactiveraft.api.HeapBudget;
+import io.github.reactiveraft.api.internal.ServiceMarker;
 import io.github.reactiveraft.api.session.MemberReport;
 import io.github.reactiveraft.api.session.Problem;
 import io.github.reactiveraft.api.session.ProblemCode;
@@ -70,8 +71,9 @@ final class FigureProblems {
                                     .map(event -> ". " + event)
                                     .collect(Collectors.joining()));
         }
-        long sinceStart = SharedSchedulers.timers().now(TimeUnit.MILLISECONDS)
-                - group.figures().getOrDefault("slow-at", 0L);
+        long byOwnClock = SharedSchedulers.timers().now(TimeUnit.MILLISECONDS)
+                - group.figures().getOrDefault(ServiceMarker.SLOW_AT, 0L);
+        long sinceStart = group.figures().getOrDefault(ServiceMarker.SLOW_AGE, byOwnClock);
         group.figuresOf("slow").forEach((handler, millis) -> {
             if (group.runsService() && sinceStart - millis < SLOW_HANDLER_AGE.toMillis()) {
                 add.accept(

@@ -11,6 +11,7 @@ import io.github.reactiveraft.api.session.MemberReport;
 import io.github.reactiveraft.api.session.Problem;
 import io.github.reactiveraft.api.session.ProblemCode;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -62,6 +63,20 @@ class ClusterReportTest {
                 .map(ListedProblem::code)
                 .containsExactly(ProblemCode.DISK_LOW);
         assertThat(report(false, member(N1, 2L << 30)).problems()).isEmpty();
+    }
+
+    @Test
+    void ageOfASlowHandlerDoesNotDependOnTheClockOfTheCommandLine() {
+        assertThat(ofSlowHandler(0, 1_000)).containsExactly(ProblemCode.SLOW_HANDLER);
+        assertThat(ofSlowHandler(Long.MAX_VALUE / 2, 20_000)).isEmpty();
+    }
+
+    private static Stream<ProblemCode> ofSlowHandler(long start, long age) {
+        SortedMap<String, Long> figures =
+                new TreeMap<>(Map.of("slow command A", 500L, "slow-at", start, "slow-age", age));
+        ClusterReport.Group group =
+                new ClusterReport.Group("a", "k", "n1", 1, false, 1, 1, 0, List.of(), figures, true);
+        return FigureProblems.of(group, true).map(Problem::code);
     }
 
     @Test

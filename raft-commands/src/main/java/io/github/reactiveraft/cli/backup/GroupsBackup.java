@@ -123,8 +123,9 @@ public final class GroupsBackup {
             result.deleted().forEach(name -> listener.onWarning(name + " was deleted, so the backup leaves it out"));
             missing.addAll(result.unsaved());
             if (names.isEmpty() && !result.isListConfirmed()) {
-                listener.onWarning("The catalog has no leader, so the backup may lack groups that the host which was"
-                        + " asked does not know: see 'raft hosts', and repeat the backup when the catalog has a leader");
+                listener.onWarning(
+                        "The catalog has no leader, so the backup may lack groups that the host which was"
+                                + " asked does not know: see 'raft hosts', and repeat the backup when the catalog has a leader");
             }
             if (checksums.isEmpty()) {
                 throw new RaftException.Rejected(

@@ -158,6 +158,11 @@ public final class EntryTimestamps implements StepObserver {
         notedAt = nanos;
     }
 
+    /** About the timestamp that a new entry would get now, once this member has written one. From any thread. */
+    public long estimate() {
+        return originMillis + TimeUnit.NANOSECONDS.toMillis(group.time().logNanos());
+    }
+
     /**
      * Says how far the timestamp that a new entry would get now is from the wall clock; null if they are about the
      * same. From any thread.

@@ -37,6 +37,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -69,6 +70,7 @@ public final class Reporter {
     private final NodeDiagnosis diagnosis;
     private final Replica<?, ?> replica;
     private final EarlyWarnings warnings;
+    private final LongSupplier logMillis;
     private volatile Supplier<List<Reporter>> hosted = List::of;
     private volatile Supplier<List<Problem>> ofHost = List::of;
     private volatile boolean isOfCatalog;
@@ -83,7 +85,8 @@ public final class Reporter {
             StatusPublisher publisher,
             NodeDiagnosis diagnosis,
             Replica<?, ?> replica,
-            EarlyWarnings warnings) {
+            EarlyWarnings warnings,
+            LongSupplier logMillis) {
         this.group = group;
         this.storage = storage;
         this.loop = loop;
@@ -92,6 +95,7 @@ public final class Reporter {
         this.diagnosis = diagnosis;
         this.replica = replica;
         this.warnings = warnings;
+        this.logMillis = logMillis;
     }
 
     /** For the catalog: its report also has the other replicas and the problems of its host. */
@@ -185,6 +189,8 @@ public final class Reporter {
         NodeProblems problems = diagnosis.problems();
         SortedMap<String, Long> figures = told.orElseGet(TreeMap::new);
         figures.putAll(group.host().figures());
+        Optional.ofNullable(figures.get(ServiceMarker.SLOW_AT))
+                .ifPresent(start -> figures.put(ServiceMarker.SLOW_AGE, Math.max(0, logMillis.getAsLong() - start)));
         int inForce = replica.commandVersion();
         int level = LibraryFeature.levelInUse(replica.cluster() != null, inForce, replica::allowedVersion);
         // What even level 0 allows is the application's own version.

@@ -74,7 +74,8 @@ final class RequestParts<C, Q, R> {
                 publisher,
                 diagnosis,
                 state.replica,
-                new EarlyWarnings(group.self(), transport, group.time()));
+                new EarlyWarnings(group.self(), transport, group.time()),
+                replication.logClock::estimate);
         operators = newOperatorRequests();
 
         clients = newClientGateway();
