@@ -150,7 +150,7 @@ public final class Backups {
      * Restores the backup of a service like {@link #restore(Backup, NodeId, Members, Path, BackupProgress)}, but so
      * that it starts paused. It takes commands and queries, but no timer runs, no row expires and no durable consumer
      * gets an event until an operator runs {@code raft service --resume}. Use it for a copy beside the original, which
-     * would otherwise repeat that one's effects. The new cluster is at feature level 4 from the start.
+     * would otherwise repeat the original's effects. The new cluster is at feature level 4 from the start.
      *
      * @throws io.github.reactiveraft.api.spi.StorageException also if the backup is not that of a service
      */

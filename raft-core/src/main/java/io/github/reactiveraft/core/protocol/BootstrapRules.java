@@ -69,8 +69,9 @@ public final class BootstrapRules {
     }
 
     /**
-     * A leader that is writing the id of the bootstrap in this node's log has no other cluster, and has committed
-     * nothing. If it is lost just then, the others must elect its successor, as they would have a moment earlier.
+     * Whether a peer is a leader that is still writing the cluster id which this node's log has too. Its data then show
+     * no other cluster, and it has committed nothing. If it is lost just then, the others must still elect its
+     * successor.
      */
     private static boolean isBindingToOwnBootstrap(Handshake told, RaftView view) {
         return !told.isBound()

@@ -9,13 +9,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class LeadershipTransfer {
 
-    /** So many answers to heartbeats are enough time for a sound disk. */
+    /** The leader waits for its own disk during so many answers of the successor: enough for a sound disk. */
     private static final int MAX_WAITED_ANSWERS = 3;
 
     private @Nullable NodeId successor;
     private boolean isAsked;
 
-    /** The answers in which the successor has had the whole log. */
+    /** How many answers of the successor have shown that it has the whole log. */
     private int waitedAnswerCount;
 
     /** Whether the leader rejects proposals and reads. */
@@ -31,7 +31,7 @@ final class LeadershipTransfer {
 
     /** A peer has answered that its disk has the whole log. */
     void onComplete(NodeId peer) {
-        // Counting on would change nothing, and give the exhaustive search states without end.
+        // The count stops at its limit, because more would only give the exhaustive search endless states.
         if (peer.equals(successor) && !isAsked && waitedAnswerCount <= MAX_WAITED_ANSWERS) {
             waitedAnswerCount++;
         }

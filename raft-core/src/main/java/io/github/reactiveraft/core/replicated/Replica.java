@@ -94,7 +94,10 @@ public final class Replica<C, R> {
         return DataCheck.of(execution).foreignData();
     }
 
-    /** Call it when the state has the whole log. Throws {@link IllegalStateException} if that is of another kind. */
+    /**
+     * Throws {@link IllegalStateException} if the data belong to another kind of state machine. Call it when the state
+     * has the whole log.
+     */
     public void requireOwnData() {
         foreignData().ifPresent(reason -> {
             throw new IllegalStateException(reason);
@@ -334,13 +337,14 @@ public final class Replica<C, R> {
         return Optional.ofNullable(restoredDigest).filter(digest -> digest.check() != SnapshotDigest.Check.VOID);
     }
 
-    /** The state machine's own digest; throws what that throws. */
+    /** The state machine's own digest. Any exception from {@code digest()} is passed on. */
     public long stateDigest() {
         return machine.digest();
     }
 
     /**
-     * A release without {@code digest()} may follow one that has it. The 0 of an empty state does not tell them apart.
+     * Whether the state machine overrides {@code digest()}, which a new release of it may no longer do. The value
+     * cannot tell, because the digest of an empty state may be 0 too.
      */
     public static boolean declaresDigest(StateMachine<?, ?, ?> machine) {
         try {

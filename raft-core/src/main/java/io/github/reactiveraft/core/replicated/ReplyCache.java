@@ -42,7 +42,7 @@ final class ReplyCache<R> {
         return byteCount;
     }
 
-    /** Whether a result takes bytes, and is not one of these. */
+    /** Whether any kept result takes bytes, and is not empty according to the predicate. */
     boolean hasResultOtherThan(Predicate<R> isEmpty) {
         return ring.stream()
                 .anyMatch(reply -> reply != null

@@ -36,7 +36,7 @@ public final class SessionRemover {
     }
 
     /**
-     * Passes on the application's state apart from what comes before it.
+     * Creates a remover that passes the application's state to {@code state}, and all before it to {@code output}.
      *
      * @param isBackup whether the digest becomes {@link SnapshotDigest.Check#ADVISORY}
      */

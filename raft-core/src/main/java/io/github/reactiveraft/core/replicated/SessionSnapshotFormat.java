@@ -52,7 +52,7 @@ final class SessionSnapshotFormat<R> {
         return chunks(sessions, commandVersion, cluster, 0);
     }
 
-    /** The same with the digest of the state, unless that is 0. */
+    /** Encodes the sessions, and with them the digest of the state unless that is 0. */
     Flux<ByteBuffer> chunks(
             SessionTable<R> sessions, int commandVersion, @Nullable ClusterIdentity cluster, long digest) {
         int length = cluster != null ? FULL_START_BYTES : Long.BYTES + (commandVersion == 1 ? 0 : Integer.BYTES);

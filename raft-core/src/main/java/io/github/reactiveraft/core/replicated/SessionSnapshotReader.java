@@ -214,7 +214,7 @@ final class SessionSnapshotReader<R> {
         return commandVersion;
     }
 
-    /** Null if the snapshot has none. */
+    /** The digest in the snapshot; null if it has none. */
     @Nullable
     SnapshotDigest digest() {
         return digest;

@@ -37,7 +37,7 @@ public record SnapshotDigest(long value, Check check) {
         VOID(0),
         /** The node stops. */
         REQUIRED(1),
-        /** A warning, because the state comes from a backup, which may be all that is left. */
+        /** The node only warns, because the state comes from a backup, which may be all that is left. */
         ADVISORY(2);
 
         private final int number;
@@ -46,7 +46,7 @@ public record SnapshotDigest(long value, Check check) {
             this.number = number;
         }
 
-        /** One of a later release counts as void. */
+        /** The check with this number. An unknown number, which a later release may write, counts as {@link #VOID}. */
         private static Check of(long number) {
             return Stream.of(values())
                     .filter(check -> check.number == number)

@@ -24,7 +24,7 @@ public interface DigestStorage {
         public void voidDigest() {}
     };
 
-    /** The storage itself if it has these methods, and otherwise {@link #NONE}. */
+    /** Returns the storage itself if it implements this interface, and otherwise {@link #NONE}. */
     static DigestStorage of(Object storage) {
         return storage instanceof DigestStorage own ? own : NONE;
     }
@@ -32,12 +32,12 @@ public interface DigestStorage {
     /** False for a wrapper around a storage that keeps none; from any thread. */
     boolean keepsDigests();
 
-    /** Empty if a release that does not keep digests has opened the storage since; from any thread. */
+    /** The stored digest; empty if a release without digests has opened the storage since. From any thread. */
     Optional<StoredDigest> storedDigest();
 
-    /** Blocks, but does not sync. If the disk fails, it only warns, because a lost digest only skips a check. */
+    /** Blocks, but does not sync. A disk failure only causes a warning, because a lost digest only skips a check. */
     void storeDigest(StoredDigest digest);
 
-    /** Blocks until no start can find the digest any more. */
+    /** Removes the stored digest, and blocks until no start can find it any more. */
     void voidDigest();
 }

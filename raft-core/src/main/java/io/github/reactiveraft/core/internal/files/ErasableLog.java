@@ -30,8 +30,8 @@ public interface ErasableLog {
     /**
      * The older files, each as a sentence that says what to do. If there are none, their deletion is durable.
      *
-     * @param passing those that usually go within moments
-     * @param lasting those that only an operator may delete
+     * @param passing the files that usually go within moments
+     * @param lasting the files that only an operator may delete
      */
     record Leftovers(List<String> passing, List<String> lasting) {}
 }

@@ -11,7 +11,7 @@ import io.github.reactiveraft.api.model.EntryId;
  */
 public record StoredDigest(EntryId entry, long value, boolean isUnchecked, long appliedLimit) {
 
-    /** One that says nothing about the runs that led to it. */
+    /** A digest without marks: it is not unchecked, and has no limit of applied entries. */
     public StoredDigest(EntryId entry, long value) {
         this(entry, value, false, 0);
     }

@@ -131,11 +131,14 @@ public final class Erasures {
                 .flatMap(group.host()::completeErasure);
     }
 
-    /** The second snapshot lets everything before the first go by the usual rules, and leaves the usual two. */
+    /**
+     * Erases the store, takes two snapshots, and sweeps. The second snapshot lets the usual rules delete everything
+     * before the first, and leaves the usual two snapshots.
+     */
     private Mono<Erasure> replaceFiles(ErasableLog.Steps steps, long openCount) {
         return eraseStore(openCount)
                 .flatMap(ofStore -> newEntry()
-                        // Before the snapshots, which keep the results that sessions drop later.
+                        // The results are counted before the snapshots, which keep those that sessions drop later.
                         .then(look(replica::storedResults))
                         .flatMap(results -> snapshots
                                 .ofPresentState()
@@ -153,7 +156,9 @@ public final class Erasures {
         return Erasure.of(newest.index(), leftovers).withStoredResults(results.sessionCount(), results.expireAt());
     }
 
-    /** The index is fixed, so further commands do not prolong the wait. */
+    /**
+     * Waits briefly for watchers, then drops the changes up to the erasure's index, which later commands leave fixed.
+     */
     private Mono<Erasure> dropChanges(Erasure erasure) {
         return Mono.delay(group.timing().heartbeat(), group.loop())
                 .repeat()
@@ -168,7 +173,7 @@ public final class Erasures {
         return group.files().store().map(FileStore::openCount).orElse(0L);
     }
 
-    /** Emits the leftovers, on the loop. */
+    /** Has the state machine erase removed data from its own files, and emits what is left, on the loop. */
     private Mono<List<String>> eraseStore(long openCount) {
         if (!(machine instanceof BlockingStateMachine<?, ?, ?> store)) {
             return Mono.just(List.of());
@@ -196,21 +201,24 @@ public final class Erasures {
         }
     }
 
-    /** A state cannot be read while a snapshot replaces it. */
+    /** Reads the state. Fails while a snapshot replaces the state, which cannot be read then. */
     private <T> Mono<T> look(Supplier<T> reader) {
         return Mono.defer(() -> group.threads().look(reader))
                 .onErrorMap(IllegalStateException.class, unreadable -> restored());
     }
 
     /**
-     * An idle cluster may have a snapshot of its last index already, so each snapshot needs a new entry. That also ends
-     * the sessions that have timed out, which drops their results.
+     * Commits and applies an empty entry. An idle cluster may have a snapshot of its last index already, so each
+     * snapshot needs a new entry. The entry also ends the sessions that have timed out, which drops their results.
      */
     private Mono<Void> newEntry() {
         return withLeader(emptyEntry.then(caughtUp));
     }
 
-    /** The leader's files may have what this store has just dropped. Catching up waits for their restore. */
+    /**
+     * Fails if the leader's files have replaced the store since {@code openCount}, because they may have what was just
+     * erased. It catches up first, which waits for such a restore.
+     */
     private Mono<Void> requireSameStore(long openCount) {
         return withLeader(caughtUp)
                 .then(Mono.defer(() -> openCount() == openCount ? Mono.empty() : Mono.error(restored())));
@@ -224,7 +232,7 @@ public final class Erasures {
                                 group.self() + " has lost its leader, or is far behind it: erase again later"));
     }
 
-    /** Answers on the loop. */
+    /** Repeats the sweep until only lasting leftovers remain, or the wait is over. Answers on the loop. */
     private Mono<ErasableLog.Leftovers> sweep(ErasableLog.Steps steps, long snapshotIndex) {
         Duration pause = group.timing().heartbeat();
         Mono<ErasableLog.Leftovers> once = storage.onIo(() -> steps.sweep(snapshotIndex));

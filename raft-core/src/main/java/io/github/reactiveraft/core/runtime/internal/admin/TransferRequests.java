@@ -134,7 +134,8 @@ final class TransferRequests {
     }
 
     /**
-     * The leader goes on, or asks the next one, after its timeout, whatever has become of the successor and the caller.
+     * Hands over to the first successor. After the timeout, the leader asks the second one or goes on leading, whatever
+     * has become of the first one and of the caller.
      */
     private void handOver(List<NodeId> successors) {
         long epoch = loop.view().epoch();

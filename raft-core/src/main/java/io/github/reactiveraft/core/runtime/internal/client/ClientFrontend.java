@@ -212,7 +212,10 @@ public final class ClientFrontend<C, Q, R> {
         });
     }
 
-    /** Each attempt is timed, but not the wait for a leader in between, which ends when the caller leaves. */
+    /**
+     * Makes one attempt to submit a command. Its time counts as queue time. The wait for a leader between attempts does
+     * not, because that wait ends when the caller leaves.
+     */
     private Mono<R> send(@Nullable Ticket ticket, Bytes payload, BooleanSupplier claim) {
         NodeId leader = leaders.leaderToAsk();
         if (leader == null) {
@@ -227,7 +230,7 @@ public final class ClientFrontend<C, Q, R> {
                 .map(this::ownResult);
     }
 
-    /** Commands that are under way together have no order, so an urgent one may pass those that wait for the link. */
+    /** Forwards a command. An urgent one passes those that wait for the link, as concurrent commands have no order. */
     private Mono<Bytes> forward(NodeId leader, @Nullable Ticket ticket, Bytes payload, BooleanSupplier claim) {
         return forwarding.isBlocked() && admission.mayGoFirst(payload)
                 ? forwarding.sendAtOnce(leader, ticket, payload, claim)
@@ -239,12 +242,12 @@ public final class ClientFrontend<C, Q, R> {
         return payloads.decodeDone(resultCodec, result);
     }
 
-    /** A committed index, at least that of each command of the application whose result came from another member. */
+    /** A committed index that covers each command whose result the application has got from another member. */
     public long ownForwardedIndex() {
         return ownForwardedIndex.get();
     }
 
-    /** A committed index, at least that of each command whose result this node has returned to anybody. */
+    /** A committed index that covers each command whose result this node has returned to anybody. */
     public long acknowledgedIndex() {
         return Math.max(proposals.lastApplied(), forwarding.acknowledgedIndex());
     }
@@ -332,7 +335,7 @@ public final class ClientFrontend<C, Q, R> {
                 .onErrorResume(RaftException.class, refused -> Mono.just(ForwardedAnswers.failed(refused)));
     }
 
-    /** Answers the {@link ForwardedBatch} of another member likewise. */
+    /** Proposes the commands in another member's {@link ForwardedBatch}, and answers with their outcomes. */
     public Mono<RaftResponse> forwardedBatch(Bytes data) {
         return Mono.defer(() -> {
                     leaders.requireLeading();

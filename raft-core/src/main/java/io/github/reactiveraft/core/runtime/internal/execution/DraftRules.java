@@ -22,7 +22,7 @@ final class DraftRules {
 
     private final long windowBytes;
 
-    /** The writes that are appended and not applied, oldest first. They take less than the window. */
+    /** The writes that are appended and not applied, oldest first. Their total size is below {@code windowBytes}. */
     private final Deque<Writes> inFlight = new ArrayDeque<>();
 
     private final Set<TicketKey> ticketsInFlight = new LinkedHashSet<>();
@@ -31,7 +31,7 @@ final class DraftRules {
     /** The size of the writes that the draft still holds, although the state has them too by now. */
     private long appliedBytes;
 
-    /** The offered entries that may change the state, and have no outcome yet. */
+    /** How many offered entries may change the state, and have no outcome yet. */
     private int awaitedCount;
 
     private boolean isExecuting;
@@ -42,13 +42,13 @@ final class DraftRules {
     /** Whether it is unknown what the awaited entries will do. Then no batch begins until all have their outcome. */
     private boolean mustWait;
 
-    /** @param index at which they will be applied */
+    /** The writes of one command, which will be applied at this index. */
     record Writes(List<ByteBuffer> parts, long index, int byteCount, TicketKey ticket) {}
 
     /** The term of a node, and the last index of its log. */
     record LogEnd(long term, long lastIndex) {}
 
-    /** @param windowBytes writes of this size are not kept, because they would be on the heap a second time */
+    /** @param windowBytes writes in flight that total this size are not kept, as they would be on the heap twice */
     DraftRules(long windowBytes) {
         this.windowBytes = windowBytes;
     }
@@ -68,7 +68,7 @@ final class DraftRules {
         return hasDraft;
     }
 
-    /** What a new draft has to assume. */
+    /** The writes that are appended and not applied yet, which a new draft has to assume. */
     List<Writes> inFlight() {
         return List.copyOf(inFlight);
     }
@@ -86,7 +86,7 @@ final class DraftRules {
         return repeats;
     }
 
-    /** A batch begins. A draft would grow for ever, so it is given up when its applied writes outweigh the others. */
+    /** A batch begins. A draft would grow for ever, so it ends when its applied writes outweigh those in flight. */
     void onBatchBegun() {
         isExecuting = true;
         if (!hasDraft || appliedBytes >= inFlightBytes) {
@@ -111,7 +111,7 @@ final class DraftRules {
      *
      * @param planned where the log ends if the entries have the places for which they were executed
      * @param actual where it does end
-     * @param allowsRunAhead what the state machine says
+     * @param allowsRunAhead whether the state machine lets the next batch begin before this one is applied
      */
     void onBatchEnded(LogEnd planned, LogEnd actual, boolean allowsRunAhead, List<Writes> appended) {
         boolean isInPlace = planned.equals(actual);

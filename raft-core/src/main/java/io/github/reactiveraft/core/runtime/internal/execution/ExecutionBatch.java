@@ -68,7 +68,7 @@ final class ExecutionBatch implements LeaderExecution.Context, Tuning {
         }
     }
 
-    /** @param executed one element for each of the first requests */
+    /** The outcome of a batch. {@code executed} has one element for each request, up to where the batch has ended. */
     record Result(List<Executed> executed, boolean mayRunAhead) {
         static final Result NOTHING = new Result(List.of(), false);
     }
@@ -82,7 +82,10 @@ final class ExecutionBatch implements LeaderExecution.Context, Tuning {
         this.batch = batch;
     }
 
-    /** The writes of a repeated command would not be installed, and so neither would those of all after it. */
+    /**
+     * Marks the requests that repeat a command, and so are not executed. Replicas would not install their writes, and
+     * so neither those of any later command.
+     */
     private static boolean[] skipped(Replica<?, ?> replica, Plan plan) {
         boolean[] skipped = new boolean[plan.requests().size()];
         Set<TicketKey> seen = new LinkedHashSet<>();

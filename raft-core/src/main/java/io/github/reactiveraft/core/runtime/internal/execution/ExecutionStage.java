@@ -38,7 +38,7 @@ import reactor.core.publisher.Mono;
  */
 public final class ExecutionStage<R> implements ProposalQueue.Stage {
 
-    /** So many urgent commands may pass the others at a time. Then one of those is executed before any more do. */
+    /** So many urgent commands may pass the others at a time. Then an ordinary one is executed before any more pass. */
     private static final int MAX_PASSING_COUNT = 16;
 
     private final GroupContext group;
@@ -51,7 +51,7 @@ public final class ExecutionStage<R> implements ProposalQueue.Stage {
     private final DraftRules rules;
     private final RunAheadLimit limit;
 
-    /** Taken from the queue, and not offered yet. */
+    /** The commands that were taken from the queue, and not offered to the core yet. */
     private final Deque<Waiting<R>> waiting = new ArrayDeque<>();
 
     /** The draft of the last batch, for as long as the next one can continue it. Null while a batch runs. */
@@ -59,7 +59,7 @@ public final class ExecutionStage<R> implements ProposalQueue.Stage {
 
     private long appliedTerm;
 
-    /** How many of the waiting commands nothing may pass. */
+    /** How many commands at the head of {@link #waiting} no urgent command may pass. */
     private int protectedCount;
 
     /** The entry at one position of a request. */
@@ -113,7 +113,10 @@ public final class ExecutionStage<R> implements ProposalQueue.Stage {
         }
     }
 
-    /** A new leader lacks the writes of earlier ones until it has applied the first entry of its own term. */
+    /**
+     * Whether a batch may begin. A new leader first applies an entry of its own term, because until then it may lack
+     * the writes of earlier leaders.
+     */
     private boolean hasWork() {
         boolean isReady =
                 loop.view().role() != Role.LEADER || appliedTerm == loop.view().term();
@@ -122,7 +125,7 @@ public final class ExecutionStage<R> implements ProposalQueue.Stage {
                 && (rules.isIdle() || (rules.mayRunAhead() && limit.isDue(rules.inFlightBytes(), this::wake)));
     }
 
-    /** Null if there is nothing to execute. */
+    /** Begins the next batch; returns null if there is nothing to execute. */
     private @Nullable Mono<Boolean> next() {
         if (!hasWork()) {
             return null;
@@ -142,7 +145,7 @@ public final class ExecutionStage<R> implements ProposalQueue.Stage {
         return waiting.isEmpty() ? null : execute();
     }
 
-    /** No batch is running, so they pass only commands that have not been executed (ADR 0086). */
+    /** Moves urgent commands to the front. No batch is running, so they pass only unexecuted commands (ADR 0086). */
     private void letUrgentPass() {
         Deque<Waiting<R>> urgent = new ArrayDeque<>();
         for (Iterator<Waiting<R>> all = waiting.iterator(); all.hasNext() && urgent.size() < MAX_PASSING_COUNT; ) {
@@ -157,7 +160,7 @@ public final class ExecutionStage<R> implements ProposalQueue.Stage {
         urgent.descendingIterator().forEachRemaining(waiting::addFirst);
     }
 
-    /** On a slow disk no batch runs ahead, so each has to fill a write. */
+    /** How many bytes a batch takes from the queue. On a slow disk no batch runs ahead, so each has to fill a write. */
     private long batchBytes() {
         long ofDisk = isDiskSlow.getAsBoolean() ? writeBytes.getAsLong() : 0;
         return Math.max(
@@ -172,7 +175,10 @@ public final class ExecutionStage<R> implements ProposalQueue.Stage {
         }
     }
 
-    /** It stops after a switch of the command version, so that no command follows that in the log. */
+    /**
+     * Offers the waiting requests without executing them. Stops after a switch of the command version, so that no
+     * unexecuted command follows the switch in the log.
+     */
     private void offerUnchanged() {
         List<PendingEntries<R>> entries = new ArrayList<>();
         while (!waiting.isEmpty() && rules.isIdle()) {
@@ -232,7 +238,7 @@ public final class ExecutionStage<R> implements ProposalQueue.Stage {
         List<DraftRules.Writes> writes = new ArrayList<>(result.executed().size());
         long bytesInFlight = rules.inFlightBytes();
         LastPart last = null;
-        // None are left if the node has stopped meanwhile.
+        // No command is waiting any more if the node has stopped meanwhile.
         for (int i = 0; i < result.executed().size() && !waiting.isEmpty(); i++) {
             Waiting<R> next = waiting.remove();
             protectedCount = Math.max(0, protectedCount - 1);
@@ -287,7 +293,7 @@ public final class ExecutionStage<R> implements ProposalQueue.Stage {
         }
     }
 
-    /** The core takes steps only within a task of the loop. */
+    /** Runs the work in a task of the loop, because the core takes steps only within such a task. */
     private <T> Mono<T> inTask(Supplier<@Nullable T> work) {
         return Mono.create(sink -> loop.execute(() -> sink.success(work.get())));
     }
@@ -306,7 +312,7 @@ public final class ExecutionStage<R> implements ProposalQueue.Stage {
         private final boolean isAwaited;
         private final boolean hasWrites;
 
-        /** Null unless it is the last entry of its batch. */
+        /** The batch that this entry ends; null unless it is the last entry of its batch. */
         private RunAheadLimit.@Nullable Proposed endedBatch;
 
         LastPart(Waiting<R> command, Proposal entry, boolean isAwaited, boolean hasWrites) {

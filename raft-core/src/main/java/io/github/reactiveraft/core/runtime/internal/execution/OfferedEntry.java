@@ -32,7 +32,7 @@ class OfferedEntry<R> extends PendingEntries<R> {
     @Override
     public final void addTo(List<Proposal> proposals) {
         proposals.addAll(unsent);
-        // The log has its own copy.
+        // The payload is released here, because the log has its own copy.
         unsent = List.of();
     }
 

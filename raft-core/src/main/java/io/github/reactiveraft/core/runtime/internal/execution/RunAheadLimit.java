@@ -28,7 +28,7 @@ final class RunAheadLimit {
     /** The batches whose last entry has no outcome yet. */
     private int batchCount;
 
-    /** @param bytesInFlight those of the batch, and of all that were ahead of it */
+    /** A proposed batch. {@code bytesInFlight} counts its writes, and those of all batches that were ahead of it. */
     record Proposed(long begunAt, long bytesInFlight) {}
 
     /** @param roundTrip how long a heartbeat to a majority takes, in nanoseconds */
@@ -49,7 +49,7 @@ final class RunAheadLimit {
         return pacing.sent();
     }
 
-    /** A batch has entries for the log. The last of them keeps the result. */
+    /** A batch has entries for the log. Its last entry keeps the returned value for {@link #onApplied}. */
     Proposed onProposed(long begunAt, long bytesInFlight) {
         batchCount++;
         return new Proposed(begunAt, bytesInFlight);

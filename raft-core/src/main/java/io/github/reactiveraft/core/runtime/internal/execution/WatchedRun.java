@@ -24,7 +24,7 @@ public final class WatchedRun {
         return Mono.using(() -> batch, open -> keepingOpen(group, batch, work), LeaderExecution.Batch::close);
     }
 
-    /** The same, but the caller closes the batch. */
+    /** Runs the work on a handlers' thread like {@link #of}, but leaves it to the caller to close the batch. */
     static <T> Mono<T> keepingOpen(GroupContext group, LeaderExecution.Batch batch, Supplier<T> work) {
         AtomicBoolean isOver = new AtomicBoolean();
         Mono<T> done = Mono.create(sink -> sink.onCancel(group.handlers().schedule(() -> {

@@ -29,19 +29,19 @@ import reactor.core.publisher.MonoSink;
  * leave in batches. For any thread.
  *
  * <p>At most {@code windowBytes} are unanswered, and of those only as many are on the link as it carries in a moment. A
- * command's answer cannot tell how many that are, because it also waits for disks. So a ping follows each half of the
- * link's limit. Its answer shows that the bytes before it have arrived, and its delay adjusts the {@link LinkEstimate}.
+ * command's answer cannot tell that amount, because it also waits for disks. So a ping follows each half of the link's
+ * limit. Its answer shows that the bytes before it have arrived, and its delay adjusts the {@link LinkEstimate}.
  */
 final class ForwardWindow {
-    /** More could fill a narrow link for longer than an election timeout before the first ping is answered. */
+    /** A link's first limit. More could fill a narrow link for over an election timeout before a ping is answered. */
     private static final long FIRST_BYTES = 4 * 1024;
 
-    /** A link is narrow if it holds up pings with less than this on it. */
+    /** A link is narrow if it holds up pings while fewer bytes than these are on it. */
     private static final long NARROW_BYTES = 32 * 1024;
 
     /**
-     * So many times the bytes on a narrow link may wait for their answers, which leaves time for the disks. Half as
-     * many may if the leader is behind, because they would only add to its queue.
+     * The unanswered bytes may be this multiple of what a narrow link carries, which leaves time for the disks. The
+     * factor is halved if the leader is behind, because more commands would only add to its queue.
      */
     private static final int UNANSWERED_FACTOR = 4;
 
@@ -100,7 +100,7 @@ final class ForwardWindow {
     private @Nullable NodeId latestLeader;
     private LinkEstimate estimate;
 
-    /** Whether the latest ping may have waited. */
+    /** Whether the latest ping was lost, or may have waited in a queue on the link. */
     private boolean isBusy;
 
     /** @param starter subscribes to a request */
@@ -136,7 +136,8 @@ final class ForwardWindow {
     }
 
     /**
-     * One thread at a time sends, outside the lock, so that commands keep their order.
+     * Sends waiting commands while there is room. One thread at a time does that, outside the lock, so that commands
+     * keep their order.
      *
      * @param isDrainer whether the caller has become that thread already
      */
@@ -169,7 +170,10 @@ final class ForwardWindow {
                 || (unansweredBytes < mostUnanswered() && sentUpTo - arrivedUpTo < estimate.bytes());
     }
 
-    /** On a narrow link, commands that would only wait on the leader must not take the room that replication needs. */
+    /**
+     * The limit of unanswered bytes. It is lower on a busy, narrow link, where commands that would only wait on the
+     * leader must not take the room that replication needs.
+     */
     private long mostUnanswered() {
         long windowBytes = group.limits().windowBytes();
         return isBusy && estimate.bytes() < NARROW_BYTES
@@ -177,7 +181,7 @@ final class ForwardWindow {
                 : windowBytes;
     }
 
-    /** 0 if the first command goes alone. One byte of a request is the type of its message. */
+    /** The most bytes for the next batch; 0 if the first command goes alone. The message's type takes one byte. */
     private long batchBytes() {
         return link.takesBatches() && waiting.iterator().next().command.isBatchable()
                 ? Math.min(
@@ -186,7 +190,7 @@ final class ForwardWindow {
                 : 0;
     }
 
-    /** Large results come in small batches, so that they fit their answer and do not wait for each other. */
+    /** The most commands in a batch: fewer for large results, which must fit one answer and wait for each other. */
     private long batchCount() {
         return Math.max(1, Math.min(ForwardedBatch.MAX_COUNT, batchResultBytes / Math.max(1, resultBytes)));
     }
@@ -238,7 +242,7 @@ final class ForwardWindow {
                         .doOnNext(outcomes -> complete(slot, callers, outcomes))));
     }
 
-    /** The commands that callers submit in reaction to these outcomes leave together afterwards. */
+    /** Gives each caller its outcome. Commands that the callers submit in reaction leave together afterwards. */
     private void complete(Slot slot, List<Caller> callers, List<BatchOutcome> outcomes) {
         long allBytes = 0;
         for (BatchOutcome outcome : outcomes) {
@@ -308,7 +312,7 @@ final class ForwardWindow {
         } else {
             estimate.onLoss();
         }
-        // On a link that was never idle, even the fastest ping has waited.
+        // The time alone counts too, because on a link that was never idle, even the fastest ping has waited.
         isBusy = !isAnswered
                 || estimate.isHeldUp()
                 || taken >= group.timing().electionTimeoutMin().toNanos() / 2;
@@ -320,7 +324,7 @@ final class ForwardWindow {
         }
     }
 
-    /** Where commits are fast, the command is answered together with its ping, which is then cancelled. */
+    /** Notes the answer to a request. If its ping is unanswered, and so gets cancelled, this answer counts for it. */
     private void onAnswer(Slot slot) {
         pacing.answered(slot.sentAt);
         answerNanos = group.time().nanos() - slot.sentAt;
@@ -339,7 +343,7 @@ final class ForwardWindow {
         }
     }
 
-    /** A request is cancelled when nobody waits for any of its commands. */
+    /** One caller of a request has left. The request is cancelled when nobody waits for any of its commands. */
     private void loseInterest(Slot slot) {
         synchronized (this) {
             if (--slot.interestedCount > 0) {
@@ -356,7 +360,7 @@ final class ForwardWindow {
         final ForwardedCommand command;
         final MonoSink<Bytes> sink;
 
-        /** Null while it waits; guarded by the window. */
+        /** The request that carries the command; null while the command waits. Guarded by the window. */
         @Nullable
         Slot slot;
 
@@ -400,12 +404,12 @@ final class ForwardWindow {
         int byteCount;
         int interestedCount;
         boolean hasLeft;
-        /** The position behind it. */
+        /** The value of {@code sentUpTo} just after this request. */
         long end;
-        /** How many bytes were on the link with it, if a ping follows it; else 0. */
+        /** How many bytes were on the link, including this request, if a ping follows the request; else 0. */
         long bytesOnLink;
 
-        /** The same without the part by which it exceeds the window, because any window is exceeded likewise. */
+        /** {@link #bytesOnLink} without the excess over the window, because a last request may exceed any window. */
         long bytesInWindow;
 
         long sentAt;

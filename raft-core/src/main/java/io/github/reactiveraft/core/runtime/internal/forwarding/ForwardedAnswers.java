@@ -40,7 +40,7 @@ public final class ForwardedAnswers {
                                 .decode(answer.payload().buffer())
                                 .toString())
                         .attachTo(new RaftException.Overloaded(message));
-            // It is about the request, and applications show it to their users, so it names no member.
+            // The message is about the request, and applications show it to their users, so it names no member.
             case REJECTED -> OlderPeers.reasonOf(answer).attachTo(new RaftException.Rejected(answer.message(), null));
             case UNKNOWN, DONE -> new RaftException.OutcomeUnknown(message, null);
             case SESSION_EXPIRED -> new RaftException.SessionExpired(message);

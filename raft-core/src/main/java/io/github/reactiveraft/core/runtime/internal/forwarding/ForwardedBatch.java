@@ -27,7 +27,7 @@ public final class ForwardedBatch {
 
     private ForwardedBatch() {}
 
-    /** A command takes fewer bytes here than {@link ForwardedCommand#byteCount} says. */
+    /** Encodes a batch. Each command takes fewer bytes in it than {@link ForwardedCommand#byteCount} says. */
     static Bytes encode(List<ForwardedCommand> commands) {
         int length = 0;
         for (ForwardedCommand command : commands) {
@@ -58,7 +58,7 @@ public final class ForwardedBatch {
         return commands;
     }
 
-    /** Results beyond so many bytes are left out, and the follower fetches each of them alone. */
+    /** Results beyond {@code maxAnswerBytes} are left out, and the follower fetches each of them alone. */
     public static Bytes encodeOutcomes(List<BatchOutcome> outcomes, int maxAnswerBytes) {
         byte[] kinds = new byte[outcomes.size()];
         Bytes[] contents = new Bytes[kinds.length];
@@ -106,7 +106,7 @@ public final class ForwardedBatch {
         return outcomes;
     }
 
-    /** Four lines, with what a command that is forwarded alone would get. */
+    /** Encodes a failure as four lines, with the fields of the answer that a command would get if it came alone. */
     private static Bytes encodeFailure(Throwable cause) {
         Forwarded answer = ForwardedAnswers.failed(
                 cause instanceof RaftException known

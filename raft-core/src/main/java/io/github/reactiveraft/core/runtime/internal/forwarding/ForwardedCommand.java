@@ -22,7 +22,7 @@ record ForwardedCommand(
         return EntryBatch.ENTRY_OVERHEAD + payload.length();
     }
 
-    /** A batch has no room for a trace, and a command without a ticket could not fetch its result afterwards. */
+    /** Whether it may go in a batch. A batch has no room for a trace, and fetching a left-out result needs a ticket. */
     boolean isBatchable() {
         return ticket != null && !context.hasKey(TraceContext.class);
     }

@@ -70,8 +70,9 @@ public final class LeaderForwarding {
     }
 
     /**
-     * Submits one command when the window has room, and returns the encoded result. {@link UrgentCommands} do not wait
-     * for it. A command with a lag uses the window while it can, because more of its client are likely to follow.
+     * Submits one command when the window has room, and returns the encoded result. {@link UrgentCommands} bypass the
+     * window. But one whose ticket has a lag does so only if the window is full, because its client is likely to send
+     * more.
      *
      * @param claim called right before the command is sent; false withdraws it, and the result is then empty
      */
@@ -154,7 +155,10 @@ public final class LeaderForwarding {
         }
     }
 
-    /** A batch is never sent again, so it needs a transport that loses nothing. */
+    /**
+     * Whether the caller is to ask the leader now if it takes batches; true for one caller at a time. A batch is never
+     * sent again, so only a transport that loses nothing is considered.
+     */
     private boolean isSupportInDoubt(ForwardedCommand command) {
         BatchSupport known = batchSupport;
         return (known == null || known.term() != publisher.status().term())
@@ -164,7 +168,10 @@ public final class LeaderForwarding {
                 && isAskingForSupport.compareAndSet(false, true);
     }
 
-    /** Never signals. Commands go alone until the answer is there, because a refused batch would lose its place. */
+    /**
+     * Asks the leader whether it takes batches, and notes the answer; the result never signals. Commands go alone until
+     * then, because those of a refused batch would lose their place in the order.
+     */
     private <T> Mono<T> askForSupport(NodeId leader) {
         long term = publisher.status().term();
         return call(leader, MessageType.SUBMIT_BATCH.message().toRequest())
@@ -202,7 +209,10 @@ public final class LeaderForwarding {
                                 .collectList());
     }
 
-    /** The command may have been executed, so a refusal of its repetition must not say that it was not. */
+    /**
+     * Repeats a command to get the result that its batch has left out. The command may have been executed, so a refusal
+     * of the repetition becomes an unknown outcome.
+     */
     private Mono<BatchOutcome> fetchResult(ForwardedCommand command) {
         return BatchOutcome.of(sendAlone(command.leader(), command.ticket(), command.payload(), () -> true)
                 .onErrorMap(
@@ -212,8 +222,9 @@ public final class LeaderForwarding {
     }
 
     /**
-     * The question travels behind the command. The command itself is sent instead if it is hardly larger, or if the
-     * question fails, as it does with a leader of an earlier release.
+     * Whether a command has to be sent again. Asks the leader if the ticket is pending, in a request that travels
+     * behind the command. Emits true if the command is hardly larger than that question, or if the question fails, as
+     * it does with a leader of an earlier release.
      */
     private Mono<Boolean> isLost(NodeId leader, Ticket ticket, Bytes payload) {
         return transport.carriesMessages() && payload.length() > UrgentCommands.SMALL_BYTES
@@ -235,7 +246,7 @@ public final class LeaderForwarding {
     }
 
     /**
-     * For a request that takes effect once. If it is repeated, a refusal is not definite: a copy may have succeeded.
+     * Sends a request that takes effect once. After a repetition, a refusal is not definite: a copy may have succeeded.
      */
     private Mono<Bytes> writeOnce(NodeId leader, Forward request, Mono<Boolean> mayBeLost) {
         return Mono.defer(() -> {
@@ -273,9 +284,9 @@ public final class LeaderForwarding {
         return read(leader, new Forward(Kind.READ, payload));
     }
 
-    /** Reading changes nothing, so a failure never leaves the outcome open. */
+    /** Sends a request that only reads. It changes nothing, so a failure never leaves the outcome unknown. */
     private Mono<Bytes> read(NodeId leader, Forward request) {
-        // A query may take long, and the leader runs each repetition of it.
+        // A query is repeated only if it may be lost, because it may take long, and the leader runs each repetition.
         boolean isReliable = PeerRetry.isReliable(transport, leader);
         Mono<Bytes> asked = request.kind() == Kind.READ && !isReliable
                 ? PeerRetry.askAgainIfLost(group, answer(leader, request), Mono.just(true))
@@ -304,7 +315,7 @@ public final class LeaderForwarding {
                 .doOnNext(response -> acknowledgedIndex.accumulateAndGet(indexOf(response), Math::max));
     }
 
-    /** 0 if the answer has no index. */
+    /** The committed index that a leader has sent with a result; 0 if the answer has none. */
     private static long indexOf(RaftResponse response) {
         if (!(response instanceof Forwarded answer)
                 || answer.outcome() != Outcome.DONE
@@ -319,8 +330,8 @@ public final class LeaderForwarding {
     }
 
     /**
-     * While a cluster gets its id, a follower knows its leader before both are bound. The leader's next heartbeats
-     * bring the handshake, and a refused request has changed nothing, so it is sent again.
+     * Sends a request, and again if the leader refuses it for lack of a handshake, which changes nothing. That happens
+     * while a cluster gets its id: a follower then knows its leader before the next heartbeats bring the handshake.
      */
     private Mono<RaftResponse> send(NodeId leader, RaftRequest request, long repeatsLeft) {
         return call(leader, request)

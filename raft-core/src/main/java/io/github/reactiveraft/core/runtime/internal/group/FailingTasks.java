@@ -22,7 +22,7 @@ public final class FailingTasks {
 
     private static final Logger LOG = LoggerFactory.getLogger(FailingTasks.class);
 
-    /** A task that tries again within ten seconds, and has not failed for so long, is no longer needed. */
+    /** Retries come within ten seconds, so a retried task that has not failed for this long is no longer reported. */
     private static final Duration FORGOTTEN_AFTER = Duration.ofSeconds(12);
 
     private final String node;

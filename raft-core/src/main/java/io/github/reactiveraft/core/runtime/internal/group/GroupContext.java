@@ -155,8 +155,8 @@ public record GroupContext(
     }
 
     /**
-     * How long a leader waits for its successor. That has to store the rest of the log and its own vote first. A leader
-     * that went on too early would make it lose the election, and be deposed all the same.
+     * How long a leader waits for its successor, which first has to store the rest of the log and its own vote. A
+     * leader that went on too early would make the successor lose the election, and be deposed all the same.
      */
     public Duration handoverTimeout() {
         Duration writes = speed.slowestWrite().multipliedBy(4);

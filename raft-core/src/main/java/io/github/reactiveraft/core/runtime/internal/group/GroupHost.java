@@ -60,12 +60,12 @@ public interface GroupHost {
         return new OneWayPeers();
     }
 
-    /** Called once. A host measures its disk and its process for all its groups. */
+    /** The meter of this node's disk and process; called once. A host has one meter for all its groups. */
     default SpeedMeter speed(NodeTime time) {
         return new SpeedMeter(time);
     }
 
-    /** Called once. On a host, the catalog's group compares the members for all groups. */
+    /** Decides who may lead; called once. On a host, the catalog's group compares the members for all groups. */
     default Succession succession(NodeTime time, LeaderPolicy policy) {
         return new Succession(time, policy);
     }
@@ -112,8 +112,8 @@ public interface GroupHost {
     default void onForcedRecovery() {}
 
     /**
-     * A forced recovery has replayed the log, and captures the state when this has completed on the given loop. A host
-     * may add what it knows of entries that the log has lost.
+     * A forced recovery has replayed the log. It captures the state once the result has completed on the given loop.
+     * Until then, a host may add what it knows of entries that the log has lost.
      */
     default Mono<Void> completeRecoveredState(Scheduler loop) {
         return Mono.empty();
@@ -121,7 +121,7 @@ public interface GroupHost {
 
     /**
      * The last step of an erasure, on the group's loop, in which the hosts erase what they have outside of the members'
-     * directories. Emits the result with what that has found.
+     * directories. Emits the result with the leftovers that this step has found.
      */
     default Mono<Erasure> completeErasure(Erasure ofGroup) {
         return Mono.just(ofGroup);

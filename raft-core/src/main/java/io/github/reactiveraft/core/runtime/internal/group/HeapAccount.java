@@ -97,7 +97,7 @@ public final class HeapAccount implements HeapBudget {
         }
     }
 
-    /** While this is true, the host stops a state that does not fit, so that its replica does not fail. */
+    /** While the host watches an import, it stops a state that does not fit, so {@link #restored} does not throw. */
     public void importing(boolean isWatched) {
         isImporting = isWatched;
     }
@@ -226,12 +226,12 @@ public final class HeapAccount implements HeapBudget {
                                 ProcessHeap.LEAST_TRANSACTION_BYTES, heap.free().transactionBytes() / 2);
     }
 
-    /** A new draft has only these writes of the last one. Like a small batch, few of them hold nothing. */
+    /** Lowers the held memory to the writes that a new draft takes over, or to 0 if they are only a small batch. */
     public synchronized void holdAtMost(long bytes) {
         tryHold(bytes < SMALL_BATCH_BYTES ? 0 : Math.min(heldBytes, bytes));
     }
 
-    /** The writes of all batches are applied, or lost. */
+    /** Gives back the memory that batches hold, when all their writes are applied or lost. */
     public synchronized void release() {
         if (heldBytes > 0) {
             heap.held.addAndGet(-heldBytes);
@@ -247,7 +247,7 @@ public final class HeapAccount implements HeapBudget {
                 : Optional.empty();
     }
 
-    /** What comes before the {@link #problem}. */
+    /** Warns that the memory budget is nearly full. Empty once it is full, because that is a {@link #problem}. */
     public Optional<String> warning() {
         Grant free = heap.free();
         return isUsed && !isOnDisk && free.isLow() && !free.isFull()

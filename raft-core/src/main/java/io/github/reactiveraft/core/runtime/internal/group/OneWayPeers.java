@@ -18,7 +18,7 @@ public final class OneWayPeers {
     private final Set<NodeId> notCallable = new ConcurrentSkipListSet<>();
     private final Set<NodeId> notCalling = new ConcurrentSkipListSet<>();
 
-    /** Two numbers for each node that has been a member since this one started. */
+    /** The counts of answers and requests of each node that has been a member since this one started. */
     private final Map<NodeId, Signs> signs = new ConcurrentSkipListMap<>();
 
     private record Signs(AtomicLong answerCount, AtomicLong requestCount) {}

@@ -13,7 +13,7 @@ import java.util.function.LongSupplier;
  */
 public final class QueueTime {
 
-    /** Waits are measured up to this much too short, and never too long. */
+    /** A wait may be measured too short by up to this much, but never too long. */
     private static final long PRECISION_NANOS = Duration.ofMillis(10).toNanos();
 
     private static final Duration LOWEST_LIMIT = Duration.ofMillis(50);
@@ -23,7 +23,7 @@ public final class QueueTime {
     private final Duration limit;
     private final long limitNanos;
 
-    /** The newest and all others with a command, in their order. Bounded by the admission; guarded by this. */
+    /** The newest counter and all others with a command, oldest first. Bounded by the admission; guarded by this. */
     private final Set<Arrivals> all = new LinkedHashSet<>();
 
     private volatile Arrivals oldest;
@@ -47,7 +47,7 @@ public final class QueueTime {
         return limit;
     }
 
-    /** Zero if there is none. */
+    /** The longest wait at which new commands are still admitted; zero if there is no limit. */
     public Duration limit() {
         return limit;
     }

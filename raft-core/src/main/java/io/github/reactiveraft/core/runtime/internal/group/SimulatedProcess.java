@@ -6,9 +6,9 @@ import java.util.concurrent.Executor;
 
 /** The clock of a simulated process. It also supplies the limits and the threads that real nodes take from the JVM. */
 public interface SimulatedProcess extends NodeTime, Tuning {
-    /** Runs a task of a pool without a limit, or gives it to the fallback if the simulation has no pools. */
+    /** An executor for a simulated pool with any number of threads, or the fallback if the simulation has no pools. */
     Executor handlerPool(Executor fallback);
 
-    /** Likewise for a new pool with so many threads. */
+    /** An executor for a new simulated pool with so many threads, or the fallback if the simulation has no pools. */
     Executor newPool(int threadCount, Executor fallback);
 }

@@ -15,7 +15,7 @@ import reactor.core.publisher.Mono;
 /** Measures how fast this node's disk and process are. All groups of a host share one. For any thread. */
 public final class SpeedMeter {
 
-    /** Snapshots explain slowness for at most this long in a row, because a slow disk makes them last. */
+    /** Snapshots excuse a member's slowness for at most this long in a row, because a slow disk also prolongs them. */
     private static final Duration LONGEST_EXCUSE = Duration.ofMinutes(1);
 
     private static final double SECOND = Duration.ofSeconds(1).toNanos();

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * only the committed membership of its own cluster. What strangers say concerns only a node that has nothing to lose,
  * or that has begun a cluster alone.
  *
- * @param members those that it is about
+ * @param members the members that the problem is about
  * @param isLasting whether the node's status reports it, because it may need an operator
  */
 record IdentityProblem(ProblemCode code, List<NodeId> members, String sentence, boolean isLasting) {

@@ -90,7 +90,7 @@ public final class NodeIdentity {
         List<NodeId> absent = view.membership().voters().stream()
                 .filter(node -> view.membership().dataOf(node) == 0)
                 .toList();
-        // On hosts, the catalog creates each group once, so there is no earlier cluster.
+        // Hosts need no warning: the catalog creates each group once, so there is no earlier cluster.
         if (view.role() == Role.LEADER
                 && view.memberships().index() == 1
                 && !absent.isEmpty()

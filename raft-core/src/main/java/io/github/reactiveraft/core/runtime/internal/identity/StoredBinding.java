@@ -25,7 +25,7 @@ public final class StoredBinding {
     public static ClusterBindingState read(NodeParts parts, Recovered recovered, ClusterOptions settings) {
         Optional<ClusterIdentityStorage> storage = parts.storage().clusterIdentity();
         boolean carriesMessages = parts.transport().carriesMessages();
-        // Handshakes tell no higher level: command versions switch on what the later ones add.
+        // A handshake tells at most the level of the cluster id. Command versions switch on the higher levels.
         int supported = storage.isPresent() ? LibraryFeature.CLUSTER_ID.level() : 0;
         int allowed = carriesMessages ? Math.min(supported, settings.maxFeatureLevel()) : 0;
         ClusterBindingState unbound = ClusterBindingState.unbound(

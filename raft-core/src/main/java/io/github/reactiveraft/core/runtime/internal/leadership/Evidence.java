@@ -22,7 +22,7 @@ public record Evidence(int score, boolean isConfirmed, int quietCount, boolean i
     private static final int CONFIRMING_SCORE = 10;
     private static final int MAX_SCORE = 12;
 
-    /** So many good rounds do not make up for a hang, so that hangs which recur add up. */
+    /** After a hang, so many good rounds do not lower the score, so that recurring hangs add up. */
     private static final int HANG_ROUNDS = 15;
 
     private static final int REPORTED_ROUNDS = 10;

@@ -42,7 +42,7 @@ public record Figures(
     /** Only the shortest links are sent, so that a table of many hosts stays small. */
     private static final int MOST_SENT_LINKS = 12;
 
-    /** False while a snapshot explains any slowness, and for a member that has not answered. */
+    /** Whether the member has figures: false while a snapshot excuses any slowness, and if it has not answered. */
     public boolean isMeasured() {
         return pauses >= 0;
     }
@@ -57,7 +57,7 @@ public record Figures(
                 pauses, longestPause, UNKNOWN, UNKNOWN, roundTrip, bestRoundTrip, hasLed, hasFullLink, links);
     }
 
-    /** The worse of each figure, where this is the earlier round. */
+    /** Combines this round with a later one, by taking the worse value of each figure. */
     Figures worse(Figures later) {
         SortedMap<NodeId, Link> all = new TreeMap<>(links);
         later.links.forEach((peer, link) -> all.merge(peer, link, Link::worse));
@@ -91,7 +91,7 @@ public record Figures(
         long bestRoundTrip = in.number();
         boolean hasLed = in.flag();
         boolean hasFullLink = in.flag();
-        // Members that time no links end here.
+        // The message of a member that times no links ends here.
         long longestPause = in.hasMore() ? in.number() : pauses;
         return new Figures(
                 pauses, longestPause, write, writing, roundTrip, bestRoundTrip, hasLed, hasFullLink, links(in));

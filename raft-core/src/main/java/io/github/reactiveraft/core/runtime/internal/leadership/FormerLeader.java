@@ -16,12 +16,12 @@ public final class FormerLeader {
         term = ledTerm;
     }
 
-    /** It hands over, or is being shut down. */
+    /** The leader has announced that it hands over, or is being shut down. */
     public void onResigning() {
         resignedTerm = term;
     }
 
-    /** Forgets it, because this node leads now. Returns it if it was lost without a handover. */
+    /** Forgets the former leader, because this node leads now. Returns it if it was lost without a handover. */
     public Optional<NodeId> takeLost() {
         Optional<NodeId> lost = Optional.ofNullable(leader).filter(known -> term != resignedTerm);
         leader = null;

@@ -8,7 +8,8 @@ import java.time.Duration;
 
 /**
  * Keeps a group from handing over for speed again too soon. If the load makes each leader slow, no estimate can see
- * that, and only this ends the round. Each voter has a copy, which the leader updates as it hands over. For one thread.
+ * that, and only the cooldown keeps the leadership from circling. Each voter has a copy, which the leader updates as it
+ * hands over. For one thread.
  */
 public final class HandoverCooldown {
 
@@ -30,10 +31,11 @@ public final class HandoverCooldown {
     }
 
     /**
-     * This member becomes the leader. The cooldown does not hold it if it was slow before it led, because the load is
-     * not the cause then. Nor does it hold one that has been put on probation meanwhile, which doubles as well.
+     * This member becomes the leader. The cooldown is lifted if the member was slow before it led, because the load is
+     * not the cause then. It is also lifted if the member was put on probation meanwhile, because probations double as
+     * well.
      *
-     * @param callers those by which this leadership is judged
+     * @param callers where the callers of this leader are presumed to be
      */
     public void onLeading(NodeId self, Membership members, Callers callers) {
         isLifted = succession.wouldHandOver(self, members, callers)
@@ -43,7 +45,7 @@ public final class HandoverCooldown {
     /**
      * Begins the next cooldown, and returns its level.
      *
-     * @param leastLevel as the leader has told it, because this member may have missed earlier ones
+     * @param leastLevel the level that the leader has announced, because this member may have missed earlier cooldowns
      */
     public int begin(int leastLevel) {
         long now = time.nanos();

@@ -17,10 +17,10 @@ import java.util.TreeMap;
  */
 public record HandoverRule(NodeId leader, Set<NodeId> voters, Callers callers) {
 
-    /** A faster commit is not worth a handover, and mostly shows the load on the leader's processor. */
+    /** A commit faster than this is not worth a handover, and mostly shows the load on the leader's processor. */
     public static final long FLOOR = Duration.ofMillis(50).toNanos();
 
-    /** Followers keep the queue on a full link short, so the leader's round trip shows only a part of their wait. */
+    /** The floor if a link is full: followers keep its queue short, so a round trip shows only part of their wait. */
     public static final long FULL_LINK_FLOOR = FLOOR / 4;
 
     /** A disk that writes for less of each second keeps up with its load. */
@@ -28,16 +28,22 @@ public record HandoverRule(NodeId leader, Set<NodeId> voters, Callers callers) {
 
     private static final double SECOND = 1e9;
 
-    /** With this share, a handover costs the callers that are in fact beside the leader at most a fifth more. */
+    /**
+     * The share of callers that is presumed to be beside any leader. With it, a handover costs the callers that are in
+     * fact there at most a fifth more.
+     */
     private static final double SHARE_BESIDE_ANY_LEADER = 0.4;
 
     /** Where the callers are. Members cannot see that, so it follows from how the leader was chosen. */
     public enum Callers {
-        /** The leader has won an election. */
+        /** The leader has won an election, so its place says little about the callers. */
         ANYWHERE,
-        /** A transfer or the hosts' balancing has chosen it, where it is. A link that has become slow is no reason. */
+        /**
+         * A transfer or the hosts' balancing has chosen the leader for its place. A link that has become slow does not
+         * count as distance to the callers.
+         */
         NEAR_LEADER,
-        /** An operator prefers it, whatever its links do. */
+        /** An operator prefers the leader, so the callers count as beside it, whatever its links do. */
         WITH_LEADER
     }
 
@@ -58,7 +64,7 @@ public record HandoverRule(NodeId leader, Set<NodeId> voters, Callers callers) {
      * Compares the leader with the others.
      *
      * @param now the figures by which the leader is judged
-     * @param worst those by which the others are
+     * @param worst the figures by which the others are judged
      * @param backlog how long the oldest uncommitted entry has waited. A backlog multiplies the time of any leader's
      *     commits, but not the callers' way
      */
@@ -79,7 +85,11 @@ public record HandoverRule(NodeId leader, Set<NodeId> voters, Callers callers) {
         return new Verdict(own, faster);
     }
 
-    /** @param byteCount what its links would carry beyond their present data, because any link is slow under load */
+    /**
+     * Estimates how long a commit would take with this member as the leader; negative if that is not known.
+     *
+     * @param byteCount what its links would carry beyond their present data, because any link is slow under load
+     */
     private long commitTime(SpeedTable table, NodeId member, long write, long byteCount) {
         Figures figures = table.of(member);
         long majority = SpeedTable.untilMajority(member, voters, voter -> {
@@ -93,23 +103,26 @@ public record HandoverRule(NodeId leader, Set<NodeId> voters, Callers callers) {
                 : Math.max(untilStored(write, figures), majority) + wait(figures);
     }
 
-    /** A ping's answer may have met a pause, which must not count twice. */
+    /** The round trip without the member's longest pause, which a ping may have met and must not count twice. */
     private static long withoutPause(long roundTrip, Figures member) {
         return Math.max(Math.min(roundTrip, member.bestRoundTrip()), roundTrip - Math.max(0, member.longestPause()));
     }
 
-    /** An entry that finds the disk busy first waits for the write that is under way, on average for half of it. */
+    /** How long storing an entry takes. On a busy disk, it first waits for half a write on average. */
     private static long untilStored(long write, Figures member) {
         double busy = Math.max(0, Math.min(1, (double) member.writing() / SECOND));
         return (long) ((double) Math.max(0, write) * (1 + busy / 2));
     }
 
-    /** A command that meets a pause waits for half of it on average, and many short pauses do not add up. */
+    /** How long pauses delay a command: half of the longest one on average, because many short pauses do not add up. */
     private static long wait(Figures member) {
         return Math.max(0, Math.min(member.pauses(), member.longestPause())) / 2;
     }
 
-    /** A leader may write in one piece what its followers get in many. The time that each disk is busy shows that. */
+    /**
+     * How long the other member's write would take if it led. A leader may write in one piece what its followers get in
+     * many, so the leader's write is scaled by how busy the two disks are.
+     */
     private static long writeInPlaceOf(Figures leader, Figures other) {
         if (leader.writing() <= 0 || leader.writing() >= MOSTLY_WRITING) {
             return other.write();

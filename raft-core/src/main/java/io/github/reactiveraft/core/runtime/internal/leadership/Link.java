@@ -11,7 +11,7 @@ import io.github.reactiveraft.api.session.Fields;
  */
 public record Link(long roundTrip, long bytesAhead, long perKib) {
 
-    /** Fewer bytes delay no ping. */
+    /** The unit of {@link #perKib}. Fewer bytes than these are taken to delay no ping. */
     public static final int KIB = 1024;
 
     private static final int MICRO = 1000;

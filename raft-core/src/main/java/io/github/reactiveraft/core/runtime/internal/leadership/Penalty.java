@@ -13,10 +13,10 @@ record Penalty(int level, long at, Duration length) {
 
     static final Duration LONGEST = Duration.ofMinutes(15);
 
-    /** Each time this has passed after its end, one level is forgotten. */
+    /** Each time that this much has passed since the end of a penalty, its level falls by one. */
     private static final Duration FADE = Duration.ofMinutes(30);
 
-    /** The level stops growing when the length does. */
+    /** A penalty of this level, or of the lowest level that reaches the longest length. */
     static Penalty of(Duration first, long level, long at) {
         int reached = 0;
         Duration length = Duration.ZERO;
@@ -26,7 +26,7 @@ record Penalty(int level, long at, Duration length) {
         return new Penalty(reached, at, length.compareTo(LONGEST) < 0 ? length : LONGEST);
     }
 
-    /** Negative once it is forgotten. */
+    /** The level that is left after fading; negative once the penalty is forgotten. */
     long levelAt(long now) {
         return level - Math.max(0, now - at - length.toNanos()) / FADE.toNanos();
     }

@@ -16,13 +16,13 @@ import java.util.stream.Stream;
  */
 public final class Probations {
 
-    /** The groups of a host notice one failure at slightly different times. */
+    /** Failures within this time count as one, because a host's groups notice a failure at different times. */
     private static final Duration SAME_FAILURE = Duration.ofSeconds(10);
 
     private final NodeTime time;
     private final LeaderPolicy policy;
 
-    /** Has only names that were members within the last hours. */
+    /** The latest failure of each member. It stays small, because a failure fades within hours. */
     private final ConcurrentSkipListMap<NodeId, Failure> failures = new ConcurrentSkipListMap<>();
 
     private volatile Consumer<String> listener = sentence -> {};
@@ -82,13 +82,13 @@ public final class Probations {
         return last != null && last.probation().level() > 0 && last.probation().at() - nanos > 0;
     }
 
-    /** Zero unless the member is on probation. */
+    /** How long the member's probation still lasts; zero if it has none. */
     public Duration timeLeft(NodeId member) {
         Failure last = failures.get(member);
         return last == null ? Duration.ZERO : last.probation().timeLeft(time.nanos());
     }
 
-    /** Those in a probation of at least this level. */
+    /** The members in a probation of at least this level. */
     Stream<NodeId> from(int level) {
         return failures.entrySet().stream()
                 .filter(one -> one.getValue().probation().level() >= level && has(one.getKey()))

@@ -39,7 +39,7 @@ public record Slowness(Kind kind, Duration own, Duration others, Evidence eviden
         return what.replace("%s", own.toMillis() + " ms") + ", against " + others.toMillis() + " ms on other members";
     }
 
-    /** The last field is unused, but readers require it. */
+    /** Encodes this as one line. Its last field is unused, but readers require it. */
     public String encode() {
         return Fields.line(
                 kind,

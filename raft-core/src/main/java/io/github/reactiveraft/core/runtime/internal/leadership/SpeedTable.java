@@ -20,7 +20,7 @@ public record SpeedTable(SortedMap<NodeId, Figures> rows) {
         return rows.getOrDefault(member, Figures.NONE);
     }
 
-    /** The worse of each figure, where this is the earlier round. */
+    /** Combines this round with a later one, by taking the worse value of each figure. */
     SpeedTable worse(SpeedTable later) {
         SortedMap<NodeId, Figures> all = new TreeMap<>(rows);
         later.rows.forEach((member, figures) -> all.merge(member, figures, Figures::worse));
@@ -31,7 +31,7 @@ public record SpeedTable(SortedMap<NodeId, Figures> rows) {
      * The round trip between two members. If neither has measured it, the way through a third member is taken, which is
      * no shorter.
      *
-     * @param byteCount what would be ahead, beyond the link's present data
+     * @param byteCount how many more bytes than at present would be ahead on the link
      */
     public long roundTrip(NodeId from, NodeId to, long byteCount) {
         if (of(from).links().containsKey(to) || of(to).links().containsKey(from)) {

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  */
 public final class Succession {
 
-    /** Longer than an election. A round that no leader has followed up for so long says nothing of the present. */
+    /** The latest round counts for this long, which outlasts an election. An older one says nothing of the present. */
     private static final Duration ROUND_LIFE = Duration.ofSeconds(15);
 
     private final NodeTime time;
@@ -38,10 +38,10 @@ public final class Succession {
     enum Rank {
         PREFERRED,
         FIT,
-        /** It would hand over if it had won an election, but stays if it is chosen. */
+        /** The member is far away. It would hand over after winning an election, but stays if it is chosen. */
         FAR,
         ON_PROBATION,
-        /** It would hand over again. */
+        /** The member is so slow that it would hand over again. */
         SLOW
     }
 
@@ -52,12 +52,12 @@ public final class Succession {
         this.latest = new Round(SpeedHistory.NONE, Collections.emptySortedMap(), time.nanos());
     }
 
-    /** Whether a member may be given the leadership without need. */
+    /** Whether a member may be given the leadership although the present leader could go on. */
     public boolean mayLead(NodeId member, Membership members) {
         return rank(member, members).compareTo(Rank.FAR) <= 0;
     }
 
-    /** Those that a leader has to hand over to, because an operator prefers them to it. */
+    /** The voters that this leader has to hand over to, because an operator prefers them and they may lead. */
     public List<NodeId> preferredTo(NodeId leader, Membership members) {
         if (members.isPreferred(leader)) {
             return List.of();
@@ -75,14 +75,14 @@ public final class Succession {
 
     Rank rank(NodeId member, Membership members) {
         Optional<Slowness> fault = fault(member);
-        // If it has led over its slow link, an operator or its backlog has moved the leadership away.
+        // A member that has led over its slow link was replaced by an operator or for its backlog, even if preferred.
         boolean hasLeftLink = fault.filter(slow -> slow.kind() == Slowness.Kind.LINK && slow.hasLed())
                 .isPresent();
         boolean isPreferred = members.isPreferred(member);
         if (wouldHandOver(member, members, isPreferred && !hasLeftLink ? Callers.WITH_LEADER : Callers.NEAR_LEADER)) {
             return Rank.SLOW;
         }
-        // The probation begins when the report of a slowness ends, which is some rounds after the slowness.
+        // A slowness that has just ended counts too: its probation begins only when its report ends, some rounds later.
         if (probations.has(member)
                 || fault.filter(slow -> !slow.evidence().isOngoing()).isPresent()) {
             return Rank.ON_PROBATION;
@@ -114,7 +114,7 @@ public final class Succession {
         return avoided(1);
     }
 
-    /** Those that are not worth waiting for: all but the hosts in a first probation. */
+    /** Like {@link #avoided()}, but without the hosts in a first probation, which is short enough to wait for. */
     public SortedSet<NodeId> avoidedForLong() {
         return avoided(2);
     }
@@ -127,7 +127,7 @@ public final class Succession {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** For one group. Its clock goes on while that group is idle. */
+    /** Creates the cooldown of one group, with a clock that goes on while that group is idle. */
     public HandoverCooldown newCooldown() {
         return new HandoverCooldown(time, this);
     }
@@ -145,7 +145,7 @@ public final class Succession {
         return isCurrent(last) ? last.speeds() : SpeedHistory.NONE;
     }
 
-    /** As the leader has last reported them, with those that are only under suspicion. */
+    /** The slow members as the leader has last reported them, including those that are only under suspicion. */
     public SortedMap<NodeId, Slowness> slowMembers() {
         Round last = latest;
         return isCurrent(last) ? last.slow() : Collections.emptySortedMap();

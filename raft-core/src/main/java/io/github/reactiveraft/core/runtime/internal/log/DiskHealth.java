@@ -22,7 +22,7 @@ public final class DiskHealth {
 
     private static final Logger LOG = LoggerFactory.getLogger(DiskHealth.class);
 
-    /** A write may take so many times as long as the one before it. */
+    /** A write is no stall until it has taken so many times as long as the one just before it. */
     private static final int BUSY_FACTOR = 5;
 
     private final GroupContext group;
@@ -106,8 +106,8 @@ public final class DiskHealth {
     }
 
     /**
-     * If the write just before took long, the disk is slow or overloaded. Then this one may be larger, or on a host be
-     * waiting behind those of other groups.
+     * Whether a write is overdue. It gets more time if the write just before took long: the disk is then slow or
+     * overloaded, and this write may be larger, or on a host be waiting behind those of other groups.
      */
     private boolean hasStalled() {
         long stall = group.timing().diskStall().toNanos();

@@ -35,7 +35,7 @@ public final class EntryTimestamps implements StepObserver {
     private final GroupContext group;
     private final LogClock logClock;
     private final StartPoint start;
-    /** The log's time in milliseconds at the monotonic time 0, for other threads. It is valid once it is known. */
+    /** The log's time in milliseconds at the monotonic time 0, for other threads. Valid if {@code isKnown}. */
     private volatile long originMillis;
     /** The {@code logNanos()} at which the origin was noted. */
     private volatile long notedAt;
@@ -132,7 +132,7 @@ public final class EntryTimestamps implements StepObserver {
             // Not committed yet: so the entry is new, and its timestamp is the present time.
             long nanos = group.time().logNanos();
             logClock.followLeader(timestamp, nanos);
-            // Not the timestamp itself, which is old if the entry has waited for a paused process.
+            // The clock is compared, and not the timestamp, which is old if the entry has waited for a paused process.
             compare(logClock.reading(nanos).millis(), nanos, group.time().wallMillis());
         } else {
             logClock.advanceTo(timestamp, group.time().logNanos());

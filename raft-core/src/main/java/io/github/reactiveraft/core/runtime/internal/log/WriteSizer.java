@@ -4,20 +4,20 @@ import java.time.Duration;
 
 /**
  * Limits the size of a group of writes. Under more load than a disk takes, each group is larger than the last, until
- * one would look like a stall. But a disk with a long latency needs large groups, so only the time beyond that counts.
- * For one write at a time.
+ * one would look like a stall. But a disk with a long latency needs large groups, so only the time beyond the latency
+ * counts. For one write at a time.
  */
 final class WriteSizer {
 
     static final long MAX_BYTES = 4 * 1024 * 1024;
     private static final long MIN_BYTES = 16 * 1024;
 
-    /** The bytes of a group may take this part of the time between the disk's latency and a stall. */
+    /** Writing a group's bytes may take the time between the disk's latency and a stall, divided by this. */
     private static final int STALL_PART = 2;
 
     private static final int MAX_GROWTH = 3;
 
-    /** A disk that is faster than this is far from a stall. */
+    /** A disk whose writes are faster than this is far from a stall, so their size is not lowered. */
     private static final long SHORT_NANOS = Duration.ofMillis(50).toNanos();
 
     private final long stallNanos;

@@ -79,7 +79,7 @@ public final class RaftLoop {
         this.publishedView = view;
     }
 
-    /** The limits that come with its scheduler. */
+    /** The limits that come with the loop's scheduler. */
     public Tuning tuning() {
         return Tuning.of(scheduler);
     }

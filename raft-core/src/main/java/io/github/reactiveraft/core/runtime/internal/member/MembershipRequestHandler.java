@@ -111,7 +111,10 @@ public final class MembershipRequestHandler {
                 .map(MembershipReport::encode);
     }
 
-    /** A request may be a repeated one, whose change goes on even if a new member has stopped answering. */
+    /**
+     * Throws the refusal, unless the wanted change is under way already. The request may be a repeated one, whose
+     * change goes on even if a new member has stopped answering.
+     */
     private MembershipReport unlessUnderWay(Membership wanted, RaftException.Rejected refusal) {
         if (!MembershipProposer.isUnderWay(wanted, proposer.leading().membership())) {
             throw refusal;

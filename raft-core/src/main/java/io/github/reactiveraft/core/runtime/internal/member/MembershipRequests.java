@@ -111,8 +111,8 @@ public final class MembershipRequests {
     }
 
     /**
-     * If a repeated request is refused, the first one may have had its effect, and made the newer version that it
-     * finds.
+     * Sends the request for a change. A refusal of a repeated request is not definite: the first request may have had
+     * its effect, and made the newer version that the repetition finds.
      */
     private Mono<MembershipReport> request(Members wanted, MembershipReport before) {
         Bytes request = MembershipRequestHandler.encode(wanted.version(), membership(wanted));

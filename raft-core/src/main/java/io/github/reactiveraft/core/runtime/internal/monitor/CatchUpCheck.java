@@ -42,7 +42,7 @@ final class CatchUpCheck {
         }
     }
 
-    /** The leader offers a snapshot. It may be far beyond this index, so to get there proves nothing. */
+    /** The leader offers a snapshot. Its index is committed, but is no goal: the leader may be far beyond it. */
     void offered(long snapshotIndex) {
         offeredIndex = snapshotIndex;
         committedAtLeast(snapshotIndex);

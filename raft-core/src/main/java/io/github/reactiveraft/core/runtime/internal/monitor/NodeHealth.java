@@ -87,7 +87,10 @@ public final class NodeHealth implements StepObserver {
         return catchUp.isRecent(view);
     }
 
-    /** Whether the node has the place that it is meant to have. The latest membership may be lost with its leader. */
+    /**
+     * Whether the node has its intended place in both the latest and the committed membership. The latest one alone may
+     * be lost with its leader.
+     */
     public boolean isAdmitted(RaftView view) {
         return counts(view.membership(), view.binding())
                 && counts(view.memberships().at(view.commitIndex()), view.binding());

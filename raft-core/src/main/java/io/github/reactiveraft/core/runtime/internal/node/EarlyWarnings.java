@@ -20,7 +20,10 @@ record EarlyWarnings(NodeId self, RaftTransport transport, NodeTime time) {
 
     private static final Duration LONGEST_NOTICE = Duration.ofDays(14);
 
-    /** Tools renew a certificate when a third or half of its lifetime is left, however short that is. */
+    /**
+     * A certificate is not reported while more than its lifetime divided by this is left. Tools renew it when a third
+     * or half is left, however short that is.
+     */
     private static final int LIFETIME_PARTS = 5;
 
     /** @param accounts those of all replicas that the report covers */

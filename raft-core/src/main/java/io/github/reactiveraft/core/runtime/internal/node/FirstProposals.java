@@ -12,8 +12,8 @@ import reactor.core.publisher.Mono;
 
 /**
  * Keeps a node that leads right after its start from adding to a log which it has not replayed yet. The replay may show
- * that this release or this kind of state machine must not run there, and the right one could not read what it has
- * added. The only member then switches to its release before it takes commands. On the loop only.
+ * that this release or this kind of state machine must not run on that log, and the right one could not read the added
+ * entries. A cluster's only member also switches to its release before it takes commands. On the loop only.
  */
 final class FirstProposals {
 

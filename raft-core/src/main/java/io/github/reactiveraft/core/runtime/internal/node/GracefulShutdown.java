@@ -31,7 +31,7 @@ final class GracefulShutdown {
     }
 
     /**
-     * Calls after the first one do nothing.
+     * Begins the shutdown. Calls after the first one do nothing.
      *
      * @param successor null for the voter with the longest log
      * @param announcement tells the voters, in case no successor can be asked in time

@@ -88,7 +88,7 @@ final class IdentityGuard {
         return identity.problems();
     }
 
-    /** The same for a cluster without an id. */
+    /** Why the node does not serve as a member of a cluster without an id; empty if nothing is known against it. */
     List<Problem> problemsWithoutId() {
         return withoutId.problems();
     }

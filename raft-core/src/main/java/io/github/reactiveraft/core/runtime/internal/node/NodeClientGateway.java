@@ -105,7 +105,7 @@ public final class NodeClientGateway<C, Q, R> implements ClientGateway, MemberRe
         this.mayBeService = machine.leaderExecution().isPresent();
     }
 
-    /** The commands of other state machines may be any bytes. */
+    /** Only a service has commands that need an admin. Those of other state machines may be any bytes. */
     @Override
     public boolean needsAdmin(Bytes command) {
         return mayBeService && ClientGateway.super.needsAdmin(command);
@@ -249,7 +249,7 @@ public final class NodeClientGateway<C, Q, R> implements ClientGateway, MemberRe
 
     @Override
     public Flux<MemberStep> members(Members wanted) {
-        // The client goes on with another member, and marks the failure itself if it gives up.
+        // Failures are passed on as they are: the client tries another member, and marks them itself if it gives up.
         return UserCodeGuard.around(memberships.change(wanted, failure -> failure));
     }
 

@@ -269,7 +269,10 @@ public final class NodeRuntime<C, Q, R> {
         return cause instanceof RaftException.Fatal ? replication.snapshots.checkAtNextStart() : Mono.empty();
     }
 
-    /** The fix may change the state of the others too, so they must not expect their present one after a restart. */
+    /**
+     * Tells the peers that this node has diverged. The repair may change their states too, so they must not expect
+     * their present digests after a restart.
+     */
     private Mono<Void> tellDivergence() {
         return Flux.fromIterable(replication.peers.members())
                 .flatMap(
@@ -280,12 +283,18 @@ public final class NodeRuntime<C, Q, R> {
                 .then();
     }
 
-    /** After the stop, while the state machine is still open. The state of a node that has failed proves nothing. */
+    /**
+     * Takes a digest for the next start, after the stop and while the state machine is still open. A node that has
+     * failed takes none, because its state proves nothing.
+     */
     Mono<Void> takeLastDigest() {
         return isClosedInOrder ? state.digests.takeLast() : Mono.empty();
     }
 
-    /** After that, and before the storage is closed. A node that has refused its replay keeps its former digest. */
+    /**
+     * Stores the digest after {@link #takeLastDigest}, before the storage is closed. A node that has refused its replay
+     * keeps its former digest.
+     */
     Mono<Void> storeLastDigest() {
         return isClosedInOrder || state.replay.isDisputed()
                 ? state.recorder.storeLast(replication.loop.view().log().lastIndex())

@@ -72,7 +72,7 @@ final class ReplicationParts {
     final RoleFlows roles;
 
     /**
-     * The ways to parts that are built later, which are used only after the start.
+     * Callbacks to parts that are built later. They are used only after the start.
      *
      * @param heard takes the status or refusal of a peer, on any thread
      * @param failed stops the node

@@ -193,7 +193,7 @@ public final class Reporter {
                 .ifPresent(start -> figures.put(ServiceMarker.SLOW_AGE, Math.max(0, logMillis.getAsLong() - start)));
         int inForce = replica.commandVersion();
         int level = LibraryFeature.levelInUse(replica.cluster() != null, inForce, replica::allowedVersion);
-        // What even level 0 allows is the application's own version.
+        // The application's own command version is the one that even feature level 0 allows.
         long ofApplication = isOfCatalog ? 1 : Math.min(inForce, replica.allowedVersion(0));
         if (ofApplication > 1) {
             figures.put(ApplicationSwitch.COMMAND_VERSION.figure(), ofApplication);

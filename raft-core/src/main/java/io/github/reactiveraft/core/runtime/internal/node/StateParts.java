@@ -173,7 +173,10 @@ final class StateParts<C, Q, R> {
         frontend.proposals().applied(index, applied);
     }
 
-    /** Nobody hears of a state that is in dispute, so the node is not ready meanwhile. */
+    /**
+     * Passes on an applied slice, unless the replay is in dispute. Then it asks the other members for their digests,
+     * and nobody hears of the state, so the node is not ready meanwhile.
+     */
     private void appliedUnlessDisputed(Applier.Slice slice, Consumer<Applier.Slice> afterApply) {
         if (replay.needsWitnesses()) {
             hasDispute = true;

@@ -75,8 +75,9 @@ public final class ConnectionCheck {
     }
 
     /**
-     * Answers {@link MessageType#CALL_BACK}. It counts pings and not time, so a pause of this process is no failure.
-     * The pings may wait behind data, so any other answer counts as well.
+     * Answers {@link MessageType#CALL_BACK} by pinging the asker. It gives up after a number of pings and not after a
+     * time, so a pause of this process is no failure. Pings may wait behind data, so any other answer of the asker
+     * counts too.
      */
     public Mono<Bytes> callBack(NodeId asker) {
         Mono<PeerReply> ping = Mono.defer(

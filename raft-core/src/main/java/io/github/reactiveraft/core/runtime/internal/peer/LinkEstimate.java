@@ -10,21 +10,24 @@ import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
  */
 public final class LinkEstimate {
     /**
-     * An answer is late if it takes this part of the shortest election timeout longer than usual. Answers to entries
-     * may wait in the same queue, and at twice this delay a leader makes its requests smaller.
+     * An answer is late if it exceeds the usual delay by the shortest election timeout divided by this. Answers to
+     * entries may wait in the same queue, and at twice this delay a leader makes its requests smaller.
      */
     private static final int QUEUE_PART = 4;
 
     /** A trial lasts so many election timeouts, so that a delay which has only just fallen can swell again. */
     private static final int TRIAL_TIMEOUTS = 2;
 
-    /** In a trial, the window is this part of what would just be in time, which leaves a margin for noise. */
+    /** In a trial, the window is this fraction of the size that would just be in time, as a margin for noise. */
     private static final double TRIAL_PART = 2.0 / 3;
 
     /** After a trial, the window grows at least so much in each round trip, in case the link has widened. */
     private static final double LEAST_GROWTH = 1.25;
 
-    /** A window gives way for at most so many election timeouts. Each new try disturbs the entries for seconds. */
+    /**
+     * A window {@link #giveWay gives way} for at most so many election timeouts. That is long, because each new attempt
+     * to grow disturbs the replication for seconds.
+     */
     private static final int GIVE_WAY_TIMEOUTS = 30;
 
     private final long leastBytes;
@@ -32,10 +35,10 @@ public final class LinkEstimate {
     private final long electionNanos;
     private long bytes;
 
-    /** The delay without any queue. It rises only if not even the least window brings it back. */
+    /** The delay without any queue. It rises only if even the smallest window does not bring it back. */
     private long fastest = Long.MAX_VALUE;
 
-    /** The shortest delay since the least window was last found to be of no help. */
+    /** The shortest delay since the smallest window last failed to shorten the delays. */
     private long fastestLately = Long.MAX_VALUE;
 
     /** The longest delay that is known to be no queue of this window. */
@@ -43,10 +46,10 @@ public final class LinkEstimate {
 
     private boolean isHeldUp;
 
-    /** Whether the window was cut, and nothing has shown since that this was in vain. */
+    /** Whether the window was cut for a trial, and no answer has shown since that the cut was in vain. */
     private boolean isCut;
 
-    /** Answers judge the cut if their requests were sent from this time on. */
+    /** When the cut takes effect. Only the answers to requests from this time on show whether it helps. */
     private long cutAt;
 
     private boolean wasOverloaded;
@@ -77,7 +80,7 @@ public final class LinkEstimate {
         return bytes;
     }
 
-    /** Whether the latest answer has met a queue, whoever has caused that. */
+    /** Whether the latest answer has waited in a queue, whether of this window's bytes or of others. */
     public boolean isHeldUp() {
         return isHeldUp;
     }
@@ -91,7 +94,7 @@ public final class LinkEstimate {
         usual = Math.max(fastest, Math.min(usual, fastest + electionNanos));
         isHeldUp = delay > fastest + allowed;
         if (delay > fastest + electionNanos) {
-            // No usual delay is that long, so the link is full. That counts like a long overload.
+            // No usual delay is that long, so the link is full. From now on, giveWay lasts as long as it can.
             wasOverloaded = true;
             overloadFrom = now - GIVE_WAY_TIMEOUTS * electionNanos;
             overloadUpTo = now;
@@ -100,7 +103,8 @@ public final class LinkEstimate {
             if (delay > fastest + electionNanos + allowed) {
                 doubtTheWay(delay);
             }
-            // Groups that share a link each find that the queue is not theirs, and would add to it without a bound.
+            // The cut has not helped, so this delay becomes usual. It is capped, because groups that share a link each
+            // find that the queue is not theirs, and would add to it without a bound.
             usual = Math.min(delay, fastest + electionNanos);
             isCut = false;
         }
@@ -120,8 +124,9 @@ public final class LinkEstimate {
     }
 
     /**
-     * Halves a window that is of no use at present. Every queue then counts as that of this window, for as long again
-     * as there has been reason to give way. So a short stall costs little, and a long overload is seldom disturbed.
+     * Halves the window, because its bytes would only wait at the receiver. Every queue then counts as that of this
+     * window, for as long again as the overload has lasted. So a short stall costs little, and a long overload is
+     * seldom disturbed.
      */
     public void giveWay(long now) {
         long longest = GIVE_WAY_TIMEOUTS * electionNanos;
@@ -137,8 +142,9 @@ public final class LinkEstimate {
     }
 
     /**
-     * A cut has left a delay that is too long to become usual. The window is halved, because a cut alone leaves a part
-     * of the smallest request. If no less is left to try, the way has become as long as the shortest delay of late.
+     * Handles a delay that is too long to become usual even after a cut. The window is halved, because a cut alone
+     * leaves a part of the smallest request. If the window is at its minimum already, the link itself has become
+     * slower, and the shortest recent delay counts as that without a queue.
      */
     private void doubtTheWay(long delay) {
         if (bytes == leastBytes) {
@@ -148,7 +154,7 @@ public final class LinkEstimate {
         resize((double) bytes / 2);
     }
 
-    /** What was sent before the cut belongs to the trial too, but does not judge it. */
+    /** Whether a request belongs to the present trial. One from before the cut does too, but does not judge the cut. */
     private boolean isOnTrial(long sentAt) {
         return isCut && sentAt - cutAt < TRIAL_TIMEOUTS * electionNanos;
     }
@@ -157,7 +163,7 @@ public final class LinkEstimate {
         if (!isOnTrial(sentAt)) {
             isCut = true;
             cutAt = now;
-            // What counts as usual may include a swell that is over, so each trial doubts a quarter of it.
+            // Each trial takes back a quarter of what the usual delay has gained, whose cause may be over.
             usual -= (usual - fastest) / 4;
         }
     }

@@ -84,7 +84,10 @@ public final class LogRepair {
                 .next();
     }
 
-    /** An answer that is sure to come gets the time that it needs, because a repetition would take as long again. */
+    /**
+     * Asks a peer for entries. If the answer is sure to come, the timeout allows for its size, because a repetition
+     * would take as long again.
+     */
     private Mono<EntryBatch> ask(PeerClient peer, GetEntries request) {
         Duration timeout = peer.isReliable() && peer.contact().facts().silence() == null
                 ? PeerRequestSizer.timeout(group.timing(), request.maxBytes())

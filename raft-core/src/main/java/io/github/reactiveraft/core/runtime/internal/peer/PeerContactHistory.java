@@ -89,7 +89,7 @@ public final class PeerContactHistory {
         long now = now();
         RaftResponse response = reply.response();
         answeredAt = now;
-        // A member whose thread is blocked still tells its status, so that must not excuse the appends that it ignores.
+        // An answer about the status does not excuse unanswered appends: a member with a blocked thread still gives it.
         if (!(request instanceof GetStatus && appendAskedAt >= unansweredSince && isFresh(appendAskedAt, now))) {
             unansweredSince = 0;
         }
@@ -207,7 +207,10 @@ public final class PeerContactHistory {
         return since > 0 && now - since >= timing.electionTimeoutMin().toNanos();
     }
 
-    /** For what this node's next request will confirm or correct. One without a leader asks more often than that. */
+    /**
+     * Whether an observation still counts, if this node's next request will confirm or correct it. A node without a
+     * leader sends its requests more often than this limit.
+     */
     private boolean isFresh(long at, long now) {
         return at > 0
                 && now - at
@@ -215,7 +218,7 @@ public final class PeerContactHistory {
                                 * timing.electionTimeoutMax().toNanos();
     }
 
-    /** For what no request of this node corrects, so that it has to expire by itself. */
+    /** Whether an observation still counts, if no request of this node corrects it, so that it must expire. */
     private boolean isRecent(long at, long now) {
         return at > 0 && now - at <= 3 * timing.electionTimeoutMax().toNanos();
     }

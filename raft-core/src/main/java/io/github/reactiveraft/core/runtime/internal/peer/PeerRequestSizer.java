@@ -15,14 +15,14 @@ public final class PeerRequestSizer {
 
     private static final int MIN_BYTES = 1024;
     private static final int MIN_COUNT = 2;
-    /** After so many delays with the fewest requests, more requests are tried, because fewer have not helped. */
+    /** After so many delays with the fewest requests under way, more are tried, because fewer have not helped. */
     private static final int STEADY_COUNT = 4;
 
     private static final int FIRST_BYTES = 4 * 1024;
     /** What the slowest usable connection carries in an election timeout. */
     private static final int MIN_CARRIED_BYTES = 16 * 1024;
 
-    /** A rate that the connection has shown counts for so many times the allowed delay, four seconds by default. */
+    /** {@link #provenBytes} stays valid for so many times the allowed delay, which is four seconds by default. */
     private static final int PROOF_DELAYS = 16;
 
     private final NodeTime time;
@@ -33,11 +33,11 @@ public final class PeerRequestSizer {
 
     private int maxBytes;
     private int bytes;
-    /** Below the window only if even a window of small requests was held up. */
+    /** How many requests may be under way. It is below {@code window} only if even small requests were held up. */
     private int count;
     /** The delays in a row that the fewest and smallest requests have met, which vary with the network. */
     private LongSummaryStatistics withFewest = new LongSummaryStatistics();
-    /** How many probes beside the present number of requests have taken no longer than those. */
+    /** How many probes at the present {@link #count} have taken no longer than those in {@link #withFewest}. */
     private int unchangedCount;
     /** Requests from before the size changed tell nothing of the present one. */
     private long changedAt;
@@ -67,7 +67,7 @@ public final class PeerRequestSizer {
 
     /** How many requests of the present size were answered in time: a whole window must be. */
     private int inTimeCount;
-    /** The smallest of those. It exceeds the size if each entry does. */
+    /** The size of the smallest request in {@link #inTimeCount}. It exceeds {@code bytes} if each single entry does. */
     private int leastInTime;
 
     private boolean needsProbe;
@@ -114,7 +114,7 @@ public final class PeerRequestSizer {
         answered(byteCount, sentAt, (long) window * byteCount);
     }
 
-    /** The same, if it is known how many bytes were in flight with these data. */
+    /** A request with data was answered. {@code bytesInFlight} were under way together with it. */
     public void answered(int byteCount, long sentAt, long bytesInFlight) {
         fastestWithData = Math.min(fastestWithData, time.nanos() - sentAt);
         noteRate(bytesInFlight, sentAt);
@@ -148,7 +148,10 @@ public final class PeerRequestSizer {
         return time.nanos() - provenAt <= PROOF_DELAYS * maxDelay ? provenBytes : 0;
     }
 
-    /** A single request must not take so long that the peer hears nothing. A late answer here is the disk's fault. */
+    /**
+     * The next larger size: at most double, and no more than the link carries in the allowed delay, so that the peer
+     * keeps hearing heartbeats. An answer that is late here was held up by the disk, so the size then doubles.
+     */
     private int grown(long bytesInFlight, long sentAt) {
         long onLink = time.nanos() - sentAt - unloadedNanos();
         int doubled = 2 * Math.max(bytes, leastInTime);
@@ -200,7 +203,7 @@ public final class PeerRequestSizer {
         }
     }
 
-    /** A request without data has met a queue, or the way is longer than was known. */
+    /** A request without data was answered late: it has met a queue, or the latency is higher than was known. */
     private void probeDelayed(long sentAt) {
         if (sentAt - changedAt < 0) {
             return;
@@ -214,12 +217,15 @@ public final class PeerRequestSizer {
             withFewest = new LongSummaryStatistics();
             delayed(sentAt);
         } else if (++unchangedCount >= count / MIN_COUNT) {
-            // A queue needs time to form, so more requests are given more probes.
+            // The more requests are under way, the more probes must pass first, because a queue needs time to form.
             allowMore(taken);
         }
     }
 
-    /** The longest of those delays may still have included the queue from before, so the shortest is a limit too. */
+    /**
+     * Whether a probe took clearly longer than those in {@link #withFewest}. The longest of them may still have
+     * included the earlier queue, so the shortest sets a limit too.
+     */
     private boolean isLongerThanWithFewest(long taken) {
         return taken > Math.min(withFewest.getMax() + withFewest.getMax() / 8, withFewest.getMin() + maxDelay);
     }
@@ -229,13 +235,13 @@ public final class PeerRequestSizer {
             count = Math.min(window, 2 * count);
             change(bytes);
         } else {
-            // A long way differs from a narrow link only in that more requests take no longer.
+            // Even a full window takes no longer than the fewest requests, so the delay is latency, and no queue.
             latency = Math.min(taken, (long) withFewest.getAverage());
             withFewest = new LongSummaryStatistics();
         }
     }
 
-    /** This leaves the count as it is, because a peer that is down says nothing of the connection. */
+    /** A request got no answer, so requests get smaller. Their count stays, because the peer may just be down. */
     public void unanswered(long sentAt) {
         if (sentAt - changedAt < 0) {
             return;
@@ -243,13 +249,16 @@ public final class PeerRequestSizer {
         if (bytes > FIRST_BYTES) {
             change(Math.min(FIRST_BYTES, bytes / 2));
         } else {
-            // Behind a long queue, heartbeats time out before the probe is answered, which must still count.
+            // This leaves changedAt alone, so that a probe behind a long queue counts even after heartbeats time out.
             bytes = Math.max(Math.min(maxBytes, MIN_BYTES), bytes / 2);
             inTimeCount = 0;
         }
     }
 
-    /** Like {@link #unanswered}, on a transport that may lose any message: smaller requests give it more to lose. */
+    /**
+     * Like {@link #unanswered}, on a transport that may lose any message. Small requests shrink further only if there
+     * is a delay too, because more requests mean more losses.
+     */
     public void lost(long sentAt) {
         if (bytes > FIRST_BYTES || (isDelayed(sentAt) && !wasOvertaken(sentAt))) {
             unanswered(sentAt);
@@ -284,8 +293,9 @@ public final class PeerRequestSizer {
     }
 
     /**
-     * If the connection has lately carried much more in time than is in flight, its delay varies, and smaller requests
-     * would not shorten it. That explains at most an election timeout, because it may also have become narrow since.
+     * Whether an answer is late. It gets more time if the connection has lately carried much more than is in flight:
+     * its delay then varies, and smaller requests would not shorten it. That excuses at most an election timeout,
+     * because the connection may also have become narrow since.
      */
     private boolean isDelayed(long sentAt) {
         boolean isWide = 2 * latestInFlight < provenLately();

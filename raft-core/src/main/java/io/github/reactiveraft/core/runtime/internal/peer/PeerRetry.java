@@ -28,7 +28,7 @@ public final class PeerRetry {
         try {
             return transport.peer(node).isReliable();
         } catch (IllegalArgumentException noAddress) {
-            // Each call fails at once.
+            // Without an address, each call fails at once, so none stays unanswered.
             return true;
         }
     }

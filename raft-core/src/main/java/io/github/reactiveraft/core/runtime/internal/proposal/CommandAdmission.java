@@ -26,7 +26,7 @@ public final class CommandAdmission {
     private final Admission admission;
     private final UrgentCommands urgent = new UrgentCommands();
 
-    /** For {@link UrgentCommands}, if the admission is full. */
+    /** The room that only {@link UrgentCommands} may use, when the ordinary admission is full. */
     private final Admission reserve;
 
     /** A larger command is not decoded to find out whether it may go first. */
@@ -61,7 +61,10 @@ public final class CommandAdmission {
         }
     }
 
-    /** The same for a caller that may still admit the command: it reports the refusal only when that is made. */
+    /**
+     * Like {@link #requireShortWait}, but returns a supplier of the refusal, or null. The caller may still admit the
+     * command, so the refusal is reported only when the supplier is called.
+     */
     public @Nullable Supplier<RaftException> refusalForLongWait(Bytes payload) {
         return group.queueTime().isOverLimit() && !isExempt.test(payload) ? this::refuseForLongWait : null;
     }
@@ -73,7 +76,7 @@ public final class CommandAdmission {
                         + group.queueTime().limit().toMillis() + " ms: send less at a time")));
     }
 
-    /** Whether a command is small, and urgent in the eyes of the state machine. Asking that decodes it. */
+    /** Whether a command is small, and the state machine calls it urgent. A small command is decoded for that. */
     public boolean mayGoFirst(Bytes payload) {
         return payload.length() <= urgentBytes && isExempt.test(payload);
     }
@@ -86,9 +89,7 @@ public final class CommandAdmission {
         return admit(EntryBatch.ENTRY_OVERHEAD + payload.length(), () -> mayGoFirst(payload));
     }
 
-    /**
-     * Likewise for the opening of a session. It may use the reserve, because an urgent command may be waiting for it.
-     */
+    /** Admits the opening of a session. It may use the reserve, because an urgent command may be waiting for it. */
     public Runnable admitOpening(int size) {
         return admit(size, () -> true);
     }
@@ -118,15 +119,16 @@ public final class CommandAdmission {
     }
 
     /**
-     * Exempt commands keep coming, so with their waits a slow cluster would never get below the limit. Asking decodes a
-     * command, so a large one is asked only while others are refused, and none if there is no limit.
+     * Whether a command's wait counts as queue time. That of an exempt command does not: those keep coming, so a slow
+     * cluster would never get below the limit. Finding that out decodes the command, so a large one is checked only
+     * while others are refused, and none if there is no limit.
      */
     private boolean isTimed(Bytes payload) {
         QueueTime queue = group.queueTime();
         return queue.limit().isZero() || !(queue.isOverLimit() ? isExempt.test(payload) : mayGoFirst(payload));
     }
 
-    /** An urgent command may use the reserve. */
+    /** Counts a command, or throws its refusal; an urgent one may use the reserve. The result ends the counting. */
     private Runnable count(@Nullable Ticket ticket, Bytes payload) {
         int size = EntryBatch.ENTRY_OVERHEAD + payload.length();
         if (ticket == null) {
@@ -173,7 +175,7 @@ public final class CommandAdmission {
         return bytes;
     }
 
-    /** One element for each run of commands of the same session, so usually one in all. */
+    /** The sessions of these commands, with one element for each run of the same session, so usually one in all. */
     private static List<Long> sessions(List<BatchItem> commands) {
         List<Long> sessions = new ArrayList<>(1);
         long last = 0;

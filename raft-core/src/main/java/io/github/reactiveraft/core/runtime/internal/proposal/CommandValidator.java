@@ -18,7 +18,7 @@ public final class CommandValidator<C> {
 
     private final NodeId self;
     private final StateMachine<C, ?, ?> machine;
-    // A field, so that a command does not create it anew.
+    // Kept in a field, so that the supplier is not created anew for each command.
     private final Supplier<Codec<C>> commandCodec;
     private final PayloadCodec payloads;
     private final RaftLoop loop;
@@ -46,7 +46,7 @@ public final class CommandValidator<C> {
         isSwitching = value;
     }
 
-    /** A command that no replica can decode, now or after a restart, must not get into the log. */
+    /** Decodes a command, or throws: one that no replica can decode, now or after a restart, must not be logged. */
     public C requireDecodable(Bytes payload) {
         return payloads.decode(commandCodec, payload);
     }
@@ -67,7 +67,10 @@ public final class CommandValidator<C> {
         return command;
     }
 
-    /** See {@link StateMachine#bypassesCommandQueues}. A follower of an older release may not even know the command. */
+    /**
+     * See {@link StateMachine#bypassesCommandQueues}. False if that or the decoding throws, because a follower of an
+     * older release may not even know the command.
+     */
     public boolean bypassesCommandQueues(Bytes payload) {
         try {
             return machine.bypassesCommandQueues(requireDecodable(payload));
@@ -95,7 +98,7 @@ public final class CommandValidator<C> {
             return later;
         }
         if (!isCurrent) {
-            // The state that has refused it may be far behind the log.
+            // The refusal is not final, because the state that has refused the command may be far behind the log.
             return new RaftException.Unavailable(self + " is still applying its log: try again in a moment");
         }
         return thrown instanceof RaftException.Rejected refused

@@ -62,7 +62,7 @@ final class EntryOutcomes<R> {
         first.request().applied(position, index, applied);
     }
 
-    /** Only the next leader will learn what becomes of the entries that were not refused. */
+    /** Fails all entries with an unknown outcome: only the next leader will learn what becomes of them. */
     void onLeadershipLost() {
         RaftException unknown = new RaftException.OutcomeUnknown(
                 self + " lost its leadership before the command was applied: it may still be", null);

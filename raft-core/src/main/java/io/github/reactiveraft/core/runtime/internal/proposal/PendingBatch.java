@@ -102,7 +102,7 @@ final class PendingBatch<R> extends PendingEntries<R> {
         }
     }
 
-    /** Nothing was done, and the commands have to go one by one. */
+    /** Completes without outcomes. Nothing was done, and the caller has to submit the commands one by one. */
     void split() {
         end.run();
         sink.success();

@@ -23,11 +23,11 @@ public abstract class PendingEntries<R> implements Disposable {
     /** Whether the node itself proposes it, and no caller. */
     boolean isOwn;
 
-    /** If not null, its one command fails with this, unless it repeats a pending ticket, which may be in the log. */
+    /** If not null, the only command fails with this, unless it repeats a pending ticket, which may be in the log. */
     @Nullable
     Supplier<RaftException> refusal;
 
-    /** Null until the {@link ProposalQueue} has had a reason to find that out. */
+    /** Whether the request is urgent; null until the {@link ProposalQueue} has needed to know. */
     @Nullable
     Boolean isUrgent;
 

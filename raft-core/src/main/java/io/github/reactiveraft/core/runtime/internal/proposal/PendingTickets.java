@@ -20,14 +20,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The commands of other processes that this leader is working on, by their tickets. A repetition gets the outcome of
- * the pending command, and no entry of its own. One that is missed here is logged, and the replicas recognise it. On
- * the loop only.
+ * the pending command, and no entry of its own. A repetition that is missed here gets into the log, and the replicas
+ * recognise it. On the loop only.
  */
 public final class PendingTickets<R> {
 
     private static final int TICKET_BYTES = 2 * Long.BYTES;
 
-    /** By the lowest ticket of each, so that a batch costs one element. Bounded by the admission. */
+    /** The pending requests by their lowest ticket, so that a batch costs one element. Bounded by the admission. */
     private final TreeMap<TicketKey, Request<R>> requests = new TreeMap<>();
 
     private final Consumer<PendingEntries<R>> queue;
@@ -87,7 +87,7 @@ public final class PendingTickets<R> {
         return below == null ? null : below.getValue();
     }
 
-    /** Stands for a request in the queue, and tells its repetitions what it is told. */
+    /** Wraps a queued request, and passes each outcome on to that request and to the repetitions of its command. */
     private static final class Request<R> extends PendingEntries<R> {
         private final PendingTickets<R> tickets;
         private final PendingEntries<R> first;
@@ -95,7 +95,7 @@ public final class PendingTickets<R> {
         private final BitSet answered = new BitSet();
         private final List<Repetition<R>> repetitions = new ArrayList<>();
 
-        /** Filled at the first search, because most requests overlap with no other. */
+        /** The position of each ticket. Filled at the first search, because most requests overlap with no other. */
         private final Map<TicketKey, Integer> positions = new LinkedHashMap<>();
 
         private TicketKey lowest;
@@ -115,7 +115,7 @@ public final class PendingTickets<R> {
             }
         }
 
-        /** Negative unless one of its unanswered commands has this ticket. */
+        /** The position of the unanswered command with this ticket; negative if there is none. */
         int positionOf(TicketKey key) {
             if (key.compareTo(lowest) < 0 || key.compareTo(highest) > 0) {
                 return -1;

@@ -40,7 +40,7 @@ public final class ProposalQueue<R> {
     private final Queue<PendingEntries<R>> arriving =
             Queues.<PendingEntries<R>>unboundedMultiproducer().get();
 
-    /** What has arrived, without repetitions. */
+    /** The requests that have arrived and wait to be proposed, without repetitions. */
     private final Queue<PendingEntries<R>> queue = new ArrayDeque<>();
 
     /** What waits for the {@link Gate}; bounded like what arrives. */
@@ -58,7 +58,7 @@ public final class ProposalQueue<R> {
     /** Which requests a leader proposes. The others wait. */
     public enum Gate {
         CLOSED,
-        /** Those of the node itself, which come through {@link #append}. */
+        /** Only the requests of the node itself, which come through {@link #append}. */
         OWN_ENTRIES,
         OPEN
     }
@@ -92,7 +92,8 @@ public final class ProposalQueue<R> {
     }
 
     /**
-     * Proposes a command of another process likewise. If its ticket is pending, it gets the outcome of that command.
+     * Proposes a command of another process, on subscription. If its ticket is pending, it gets the outcome of that
+     * command.
      *
      * @param admit called on subscription; throws, or returns what to call at the end
      * @param refusal if not null, the command fails with this unless its ticket is pending
@@ -114,9 +115,7 @@ public final class ProposalQueue<R> {
         });
     }
 
-    /**
-     * Proposes an entry that is no command likewise, and returns its index. It counts even if nobody waits any more.
-     */
+    /** Proposes an entry that is no command, and returns its index. It is not withdrawn if its subscriber leaves. */
     public Mono<Long> append(Proposal entry, Runnable end) {
         return Mono.create(sink -> {
             Pending<R, Long> pending = new Pending<>(entry, () -> true, (index, applied) -> index, sink, end);
@@ -149,7 +148,7 @@ public final class ProposalQueue<R> {
         (passes ? queue : held).add(request);
     }
 
-    /** Proposes a session likewise, and returns its number. */
+    /** Proposes the opening of a session, and returns its number. */
     public Mono<Long> openSession(Proposal entry, Runnable end) {
         return Mono.create(
                 sink -> enqueue(new Pending<>(entry, () -> true, (index, applied) -> applied.session(), sink, end)));
@@ -228,7 +227,7 @@ public final class ProposalQueue<R> {
     }
 
     /**
-     * Gives these to the core at once, so that all or none of them get consecutive places in the log.
+     * Gives these requests to the core at once, so that all or none of them get consecutive places in the log.
      *
      * @param writeBytes they are given in pieces of about this size, so that none looks like a stall of a narrow disk
      */
@@ -301,7 +300,7 @@ public final class ProposalQueue<R> {
         outcomes.onApplied(index, applied);
     }
 
-    /** The role has changed. */
+    /** The role has changed, so the entries that were offered or appended get an unknown outcome. */
     public void leadershipLost() {
         outcomes.onLeadershipLost();
         passHeld();
@@ -320,7 +319,7 @@ public final class ProposalQueue<R> {
         offerAll();
     }
 
-    /** At least the index of each proposal that has its result; from any thread. */
+    /** An index that covers each proposal which has its result; from any thread. */
     public long lastApplied() {
         return lastApplied;
     }

@@ -3,7 +3,7 @@ package io.github.reactiveraft.core.runtime.internal.proposal;
 import io.github.reactiveraft.api.model.Proposal;
 import io.github.reactiveraft.api.model.Ticket;
 
-/** What all copies of a command have in common. */
+/** Identifies a command: all its repetitions have the same session and sequence number. */
 public record TicketKey(long session, long sequence) implements Comparable<TicketKey> {
 
     public static TicketKey of(Proposal command) {

@@ -15,9 +15,7 @@ public final class UrgentCommands {
     /** The largest command that can be urgent, in bytes. */
     public static final int SMALL_BYTES = 256;
 
-    /**
-     * For a state machine whose leader executes its commands. It is enough for the largest acknowledgement of a worker.
-     */
+    /** The largest urgent command if the leader executes commands. It fits the largest acknowledgement of a worker. */
     public static final int EXECUTED_BYTES = 256 << 10;
 
     /** Bounded by the admission of commands. */
@@ -29,7 +27,7 @@ public final class UrgentCommands {
         return (isAlone || ticket.lag() == 0) && payload.length() <= SMALL_BYTES;
     }
 
-    /** Counts any request of a session likewise, and returns whether it is the only one. */
+    /** Counts any request of a session until it {@link #leave leaves}, and returns whether it is the only one. */
     synchronized boolean enter(long session) {
         return countBySession.merge(session, 1, Integer::sum) == 1;
     }

@@ -248,7 +248,8 @@ public final class ClientReads<Q, R> {
 
     /** Answers another member's query from this node's state. Admitted at once, so subscribe once. */
     public Mono<Bytes> answer(Bytes payload) {
-        // Only a service has this limit for the reads of its own process, which a member that lags passes on.
+        // Only services check the size here. For other state machines, a local read has no such limit, and must not
+        // fail because a lagging member has forwarded it.
         if (isService) {
             requireRoom(payload.length());
         }

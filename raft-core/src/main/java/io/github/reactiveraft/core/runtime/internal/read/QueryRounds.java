@@ -48,7 +48,7 @@ final class QueryRounds<Q, R> {
     private final StateMachine<?, Q, R> machine;
     private final @Nullable LeaderExecution execution;
 
-    /** Null for a {@link LeaderExecution}: its queries have a time limit, so the reads that wait show no stall. */
+    /** Shows a stall by the reads that wait. Null for a {@link LeaderExecution}, whose queries have a time limit. */
     private final @Nullable Backlog backlog;
 
     private final Supplier<RaftStatus> statuses;

@@ -138,7 +138,7 @@ public final class ReadIndexRequests {
         }
     }
 
-    /** A read never joins a request that is under way, whose index may be older than the read. */
+    /** Begins a new request. Reads never join one that is under way, because its index may be older than they are. */
     private Request begin(List<PendingRead> reads) {
         Request request = new Request(reads, pacing.sent());
         requests.add(request);
@@ -186,7 +186,7 @@ public final class ReadIndexRequests {
         indexBeforeWakeup = Math.max(indexBeforeWakeup, index);
     }
 
-    /** The timer for wakeups runs, and calls {@link #timeMoved} in each term that this node leads. */
+    /** Notes that a timer for wakeups runs, which calls {@link #timeMoved} in each term that this node leads. */
     public void awaitWakeups() {
         isWakeupAwaited = true;
     }

@@ -59,7 +59,10 @@ final class AppendBatcher {
         return progress.isDue(leadership.view(), log.windowBytes(limits)) && hasRoom();
     }
 
-    /** A backlog gets more requests only once they have their largest size, which a narrow link never allows. */
+    /**
+     * Whether another request may be sent. With a backlog, more than {@code freeCount} are under way only once they
+     * have their largest size, which a narrow link never allows.
+     */
     private boolean hasRoom() {
         if (size.isFullWith(progress.inFlightCount())) {
             return false;

@@ -41,15 +41,15 @@ public final class Candidacy {
 
     /** Why a timeout only makes a node forget its leader. Its timer goes on. */
     private enum Obstacle {
-        /** It does not belong to this cluster yet, or its data may be outdated. */
+        /** The node does not belong to this cluster yet, or its data may be outdated. */
         NOT_ADMITTED,
-        /** Its disk is full or has stalled, so an election would end in a leader that has to resign. */
+        /** The node's disk is full or has stalled, so an election would end in a leader that has to resign. */
         DISK_STALLED,
-        /** Its vote waits for the disk. An election would depose the leader that it is electing. */
+        /** The node's vote waits for the disk. An election would depose the leader that it is electing. */
         VOTE_NOT_SENT,
-        /** It has just given way. It has the longest log, so it would win again. */
+        /** The node has just given way as the leader. It has the longest log, so it would win again. */
         GAVE_WAY,
-        /** Its state machine is behind. It lets a few timeouts pass, but may be the only choice. */
+        /** The node's state machine is behind. The node lets only a few timeouts pass, as it may be the only choice. */
         STATE_BEHIND
     }
 
@@ -83,7 +83,7 @@ public final class Candidacy {
         } else if (!disk.isMoving()) {
             return Obstacle.DISK_STALLED;
         } else if (role != Role.FOLLOWER) {
-            // The others have had their turn.
+            // The obstacles below only let other members go first, and by now those have had their turn.
             return null;
         } else if (unsentVoteCount > 0) {
             return Obstacle.VOTE_NOT_SENT;
@@ -112,7 +112,7 @@ public final class Candidacy {
         yieldedCount = 0;
     }
 
-    /** If two start an election at once, they would split the vote, so one gives way. */
+    /** This node gives way to a candidate with a better log or a lower name, so that they do not split the vote. */
     void onGrantedPreVote(PreVote request) {
         int byLog = request.lastEntry().compareTo(views.get().log().lastEntry());
         if (byLog > 0 || request.candidate().compareTo(group.self()) < 0) {

@@ -9,7 +9,7 @@ import java.time.Duration;
  */
 final class ElectionBackoff {
 
-    /** Up to eight times the timeout. More would also delay the election after a fault has ended. */
+    /** The timeout grows up to eightfold. More would also delay the election after a fault has ended. */
     private static final int MAX_DOUBLINGS = 3;
 
     private long term;
@@ -23,7 +23,7 @@ final class ElectionBackoff {
         termCount = 0;
     }
 
-    /** The first term after a leader gets the usual timeout, so an ordinary fail-over takes no longer. */
+    /** The timeout with its doublings. The first term after a leader has none, so a usual fail-over is no slower. */
     Duration extend(Duration timeout, long presentTerm) {
         if (presentTerm != term) {
             term = presentTerm;

@@ -26,7 +26,7 @@ final class ElectionTimeouts {
     /** After a delay, this share of the range is left out. */
     private static final double SKIPPED = 1.0 / 4;
 
-    /** If the leader is probably down, the next member starts an election within this part of the shortest timeout. */
+    /** If the leader is probably down, the next member waits at most the shortest timeout divided by this. */
     private static final int FIRST_TURN_PART = 8;
 
     private final RandomGenerator random;
@@ -65,7 +65,7 @@ final class ElectionTimeouts {
         backoff.onLeader(ledTerm);
     }
 
-    /** At random from the whole range. */
+    /** Draws a timeout at random from the whole range. */
     Duration draw() {
         return Duration.ofNanos(random.nextLong(shortest, shortest + range));
     }
@@ -74,7 +74,7 @@ final class ElectionTimeouts {
         return backoff.extend(draw(), presentTerm);
     }
 
-    /** After the leader's connection has ended, the members' turns are half of the shortest timeout apart. */
+    /** The timeout after the leader's connection has ended. Members' turns are half the shortest timeout apart. */
     Duration ofTurn(int turn) {
         return Duration.ofNanos(shortest * turn / 2 + random.nextLong(0, shortest / FIRST_TURN_PART));
     }

@@ -56,7 +56,10 @@ public final class ElectionTimer {
     }
     // end
 
-    /** Contact lapses at once. A leader that is alive may still be heard before it is this member's turn. */
+    /**
+     * The timer after the leader's connection has ended: contact lapses at once, and an election is due at this
+     * member's turn, unless the leader is heard before that.
+     */
     private Flux<Event> shortSilence(long epoch, int turn) {
         Duration wait = Collections.min(List.of(timeouts.ofTurn(turn), silence.timeUntil(timeouts.draw())));
         return silence.endsIn(Mono.delay(wait, group.loop()))
@@ -89,14 +92,14 @@ public final class ElectionTimer {
         timeouts.onLeading(term);
     }
 
-    /** A vote has left. If the disk has used up a notable part of the timeout, that begins anew. */
+    /** A vote was sent. If storing it took a heartbeat interval or longer, the election timeout begins anew. */
     void onVoteSent() {
         if (silence.timeUntil(group.timing().heartbeat()).isZero()) {
             silence.restart();
         }
     }
 
-    /** This member starts an election as soon as its contact has lapsed. */
+    /** This member has refused a pre-vote, so it starts an election itself as soon as its contact has lapsed. */
     void onRefusedPreVote() {
         silence.onRefusedPreVote();
     }

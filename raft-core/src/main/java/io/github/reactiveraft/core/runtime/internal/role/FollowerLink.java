@@ -30,7 +30,7 @@ import reactor.core.publisher.SynchronousSink;
  */
 final class FollowerLink {
 
-    /** In election timeouts: the most time that entries get because earlier ones were slow. */
+    /** Entries get at most so many election timeouts of extra time because earlier ones were slow. */
     private static final int MAX_EXTRA_TIMEOUTS = 10;
 
     private final GroupContext group;
@@ -64,7 +64,7 @@ final class FollowerLink {
         this.warnings = new PeerWarnings(leadership, peer.id());
     }
 
-    /** Is empty for a refusal, too. */
+    /** Sends entries or a heartbeat. The result is empty if the follower does not answer, or refuses the request. */
     Mono<AppendAnswered> send(Append append) {
         long sentAt = group.time().nanos();
         long inFlightBytes = progress.inFlightBytes();
@@ -87,9 +87,9 @@ final class FollowerLink {
     }
 
     /**
-     * Entries that time out are sent again, which only adds to the work of a slow link or disk. So they get as much
-     * time as all bytes in flight need, and twice as much as earlier ones took. A reliable transport loses none, so
-     * there the timeout only has to find out that the follower's disk has stalled.
+     * How long entries may wait for their answer. Those that time out are sent again, which only adds to the work of a
+     * slow link or disk. So they get as much time as all bytes in flight need, and twice as much as earlier ones took.
+     * A reliable transport loses none, so there the timeout only has to find out that the follower's disk has stalled.
      */
     private Duration timeout(long inFlightBytes) {
         RaftTiming timing = group.timing();
@@ -108,7 +108,7 @@ final class FollowerLink {
         return (size.needsProbe() || isOvertaken) && peer.mayLetHeartbeatsOvertake();
     }
 
-    /** The ping waits behind the entries on the link, but not for the disk. */
+    /** Measures the link with a ping, which waits behind the entries on the link, but not for the follower's disk. */
     Mono<Void> ping() {
         isOvertaken = false;
         long sentAt = group.time().nanos();
@@ -136,8 +136,8 @@ final class FollowerLink {
     }
 
     /**
-     * How long the latest heartbeat that had no entries ahead of it, and so no disk, took to be answered or to fail; 0
-     * before the first.
+     * How long the latest heartbeat took to be answered or to fail; 0 before the first. Only heartbeats without entries
+     * ahead of them count, because they wait for no disk.
      */
     long heartbeatNanos() {
         return heartbeatNanos;

@@ -101,7 +101,7 @@ public final class Followers {
             if (pipeline == null) {
                 return 0;
             }
-            // A heartbeat to a member that is down may fail at once, or may never have been sent.
+            // A silent member counts as slowest, because a heartbeat to it may fail at once, or was never sent.
             return pipeline.link().isAnswering() ? -pipeline.link().heartbeatNanos() : -Long.MAX_VALUE;
         });
         return negated == -Long.MAX_VALUE ? 0 : -negated;
@@ -132,9 +132,7 @@ public final class Followers {
         return successors(voter -> pipelines.containsKey(voter) && isReady(voter));
     }
 
-    /**
-     * The successor of a leader that cannot wait: if none is ready, the one that lacks the least. Null if it is alone.
-     */
+    /** The successor of a leader that cannot wait: if none is ready, the voter that lacks the least; else null. */
     public @Nullable NodeId successorAtOnce() {
         return successors().stream()
                 .findFirst()
@@ -178,7 +176,7 @@ public final class Followers {
     }
 
     /**
-     * Readers and watchers on other members may wait for this committed entry, and should not wait for a heartbeat.
+     * Tells the followers of a commit. Their readers and watchers may wait for it, and should not wait for a heartbeat.
      *
      * @param urgentIndex the latest entry with a change of a topic, such as the release of a lock
      */

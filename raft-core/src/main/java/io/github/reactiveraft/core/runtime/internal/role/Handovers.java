@@ -55,13 +55,13 @@ public final class Handovers {
     }
 
     /**
-     * Tells the voters that this leader is leaving, so that they do not take a failed handover for a crash. Is empty.
+     * Tells the voters that this leader is leaving, so that a failed handover is not taken for a crash. Never emits.
      */
     public Mono<Event> announcement() {
         return announcement(Bytes.empty());
     }
 
-    /** Begins the group's cooldown after a handover for speed, here and on all voters. Is empty. */
+    /** Begins the group's cooldown after a handover for speed, here and on all voters. Emits nothing. */
     Mono<Event> beginCooldown() {
         return Mono.defer(() -> announcement(Bytes.of(new byte[] {(byte) cooldown.begin(1)})));
     }
@@ -110,7 +110,7 @@ public final class Handovers {
                 .map(refused -> new HandoverLapsed(epoch));
     }
 
-    /** Ends each handover after its timeout: a successor that never gets the whole log is never asked. */
+    /** Ends each handover after its timeout. Otherwise it would never end if the successor never gets the whole log. */
     private Flux<Event> timeouts(Flux<Event> events, long epoch) {
         return events.ofType(HandoverAsked.class)
                 .onBackpressureDrop()

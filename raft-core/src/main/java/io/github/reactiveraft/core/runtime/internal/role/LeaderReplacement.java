@@ -31,7 +31,7 @@ record LeaderReplacement(LeaderContext leadership, LeaderSpeed speed, PeerClient
 
     private static final Logger LOG = LoggerFactory.getLogger(RoleFlows.class);
 
-    /** Half a round of the comparison of speeds. */
+    /** The checks come at least twice in each round of the comparison of speeds. */
     private static final Duration LONGEST_INTERVAL = Duration.ofMillis(500);
 
     Flux<Event> events() {
@@ -69,7 +69,7 @@ record LeaderReplacement(LeaderContext leadership, LeaderSpeed speed, PeerClient
                         && peers.client(voter).contact().facts().entriesRefusal() == null);
     }
 
-    /** All are asked at once, and the best that can lead is chosen. */
+    /** Asks all wanted voters at once whether they can lead, and emits the best one that can. */
     private Mono<NodeId> successor() {
         return Flux.fromIterable(roles.followers().successors(this::isWanted))
                 .flatMapSequential(voter -> canReplace(voter).filter(can -> can).map(can -> voter))
@@ -77,7 +77,10 @@ record LeaderReplacement(LeaderContext leadership, LeaderSpeed speed, PeerClient
                 .next();
     }
 
-    /** If no answer would come in time, the table of speeds has to do. It shows that the others reach each other. */
+    /**
+     * Asks a voter whether it can lead. If no answer would come in time, it is enough that the table of speeds calls
+     * the voter faster, because the table shows that the others reach each other.
+     */
     private Mono<Boolean> canReplace(NodeId voter) {
         ConnectionCheck connections = roles.connections();
         return speed.verdict().faster().containsKey(voter) && speed.isTooSlowToAsk(voter, connections.canLeadTimeout())
@@ -86,8 +89,8 @@ record LeaderReplacement(LeaderContext leadership, LeaderSpeed speed, PeerClient
     }
 
     /**
-     * The successor may never get the whole log, as it cannot fetch a snapshot from here, or the link is too slow. Then
-     * the leader resigns.
+     * Hands over, and resigns if that takes too long. The successor may never get the whole log, because it cannot
+     * fetch a snapshot from here, or because the link is too slow.
      */
     private Flux<Event> giveWay(NodeId successor) {
         GroupContext group = leadership.group();

@@ -70,7 +70,7 @@ final class LeaderSpeed {
                 : wasChosen ? Callers.NEAR_LEADER : Callers.ANYWHERE;
     }
 
-    /** Names no faster voter unless this leader has been slow for some rounds, and still is. */
+    /** The latest verdict. It names no faster voter unless this leader has been slow for some rounds, and still is. */
     Verdict verdict() {
         return evidence.isConfirmed() ? latest : FAST;
     }

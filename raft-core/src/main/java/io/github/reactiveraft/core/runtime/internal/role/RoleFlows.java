@@ -160,7 +160,7 @@ public final class RoleFlows {
         electionTimer.onVoteSent();
     }
 
-    /** Another member misses the leader too, and has got its answer. */
+    /** This node has answered the pre-vote of another member that misses the leader. */
     public void onPreVoted(PreVote request, boolean isGranted) {
         if (isGranted) {
             candidacy.onGrantedPreVote(request);

@@ -40,12 +40,12 @@ final class Silence {
         refusals.emitNext(since, Sinks.EmitFailureHandler.FAIL_FAST);
     }
 
-    /** When it began. */
+    /** When the present silence began. */
     long since() {
         return since;
     }
 
-    /** Zero if it has lasted that long. */
+    /** How long until the present silence has this length; zero if it has lasted that long. */
     Duration timeUntil(Duration length) {
         return Duration.ofNanos(Math.max(0, since + length.toNanos() - time.nanos()));
     }
@@ -60,13 +60,16 @@ final class Silence {
         return endsWith(waitFor(length).map(waited -> timeUntil(length).isZero()));
     }
 
-    /** Likewise after a delay from now. */
+    /** Ends this silence and emits, after this delay from now. Is empty if there was contact before that. */
     Mono<?> endsIn(Mono<?> delay) {
         long begunAt = time.nanos();
         return endsWith(delay.map(waited -> since - begunAt <= 0));
     }
 
-    /** After a refused pre-vote, there is no need to wait: another member misses the leader too, and cannot win. */
+    /**
+     * Ends this silence and emits if {@code hasLasted} emits true, or as soon as this node refuses a pre-vote. There is
+     * no need to wait then: another member misses the leader too, and cannot win.
+     */
     private Mono<?> endsWith(Mono<Boolean> hasLasted) {
         long present = since;
         Mono<Boolean> refusal = refusals.asFlux().any(refusedIn -> refusedIn == present && since == present);

@@ -12,7 +12,7 @@ import java.util.TreeSet;
  */
 final class CatchingUp {
 
-    /** A follower that catches up answers in lumps, and its figures come later. */
+    /** A follower counts as catching up for so many more rounds, because it answers in bursts and its figures lag. */
     private static final int GAP_ROUNDS = 8;
 
     private static final int MIN_LEAD_BYTES = 8 * 1024;
@@ -32,7 +32,7 @@ final class CatchingUp {
     }
 
     /**
-     * Those of one more round.
+     * Takes note of one more round, and returns the followers that are catching up.
      *
      * @param replicatedBytes of all entries that each follower has ever answered
      */

@@ -19,10 +19,10 @@ import reactor.core.publisher.Mono;
 /** Times this member's requests to the others, behind the data that are under way. On the loop only. */
 final class Pings {
 
-    /** On a very narrow link, a request may wait behind the data for many rounds. Its answer is what shows that. */
+    /** Long, because on a very narrow link a request may wait for many rounds, and only its answer shows that. */
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-    /** A ping carries only this part of the bytes that it stands for, because the link may be full already. */
+    /** A ping's padding is the load that it stands for divided by this, because the link may be full already. */
     private static final int PADDING_PART = 8;
 
     private static final int MAX_PADDING_BYTES = 256 * 1024;
@@ -47,7 +47,7 @@ final class Pings {
         return links;
     }
 
-    /** What the links could carry may have changed by the time that it matters again. */
+    /** Forgets the measured bandwidths, because they may have changed by the time that they matter again. */
     void forgetBandwidths() {
         perKib.clear();
     }
@@ -69,7 +69,7 @@ final class Pings {
      * Pings a peer. A padded ping right behind the first meets the same queue, so the gap between their answers shows
      * the bandwidth.
      *
-     * @param byteCount the load for which that is wanted; 0 for no padded ping
+     * @param byteCount the load at which the bandwidth is wanted; 0 for no padded ping
      */
     Mono<?> probe(PeerClient peer, long byteCount) {
         Mono<PeerReply> plain = ask(peer, MessageType.PING.message());

@@ -46,7 +46,7 @@ record SlownessRules(SpeedHistory speeds, NodeId leader, Set<NodeId> voters, Set
         }
     }
 
-    /** The evidence after the latest round. */
+    /** Adds the latest round to the evidence, and returns the members that are slow or under suspicion. */
     SortedMap<NodeId, Slowness> judge(SortedMap<NodeId, Slowness> before) {
         SortedMap<NodeId, Slowness> after = new TreeMap<>();
         for (NodeId member : speeds.latest().rows().keySet()) {
@@ -58,7 +58,7 @@ record SlownessRules(SpeedHistory speeds, NodeId leader, Set<NodeId> voters, Set
         return after;
     }
 
-    /** Pauses come first, because they also lengthen writes and round trips. */
+    /** A member's slowness after this round. Pauses come first, as they also lengthen writes and round trips. */
     private @Nullable Slowness next(NodeId member, @Nullable Slowness known) {
         Figures figures = speeds.latest().of(member);
         List<Comparison> all = List.of(pauses(member), disk(member), link(member, known));
@@ -86,8 +86,9 @@ record SlownessRules(SpeedHistory speeds, NodeId leader, Set<NodeId> voters, Set
     }
 
     /**
-     * A leader may write in one piece what its followers get in many, and a slow one that sends one batch at a time
-     * makes their writes larger. So it also counts how busy the disks are.
+     * Compares a member's writes with those of the others, and also how busy the disks are. The time of a write alone
+     * misleads: a leader may write in one piece what its followers get in many, and a slow leader that sends one batch
+     * at a time makes their writes larger.
      */
     private Comparison disk(NodeId member) {
         Figures own = speeds.latest().of(member);
@@ -104,7 +105,7 @@ record SlownessRules(SpeedHistory speeds, NodeId leader, Set<NodeId> voters, Set
                 Kind.DISK, own.write(), others, isSlow && others >= 0 && own.write() > HandoverRule.FLOOR);
     }
 
-    /** One write may be the work of several rounds. */
+    /** How busy a member's disk was, as the mean of the kept rounds, because one write may span several rounds. */
     private double meanWriting(NodeId member) {
         return speeds.rounds().stream()
                 .mapToLong(round -> round.of(member).writing())
@@ -114,8 +115,8 @@ record SlownessRules(SpeedHistory speeds, NodeId leader, Set<NodeId> voters, Set
     }
 
     /**
-     * The leader's way to a majority is compared with that of the others, and a follower's way to the leader with the
-     * leader's to a majority. The others must do without the member, and carry as many bytes.
+     * Compares the leader's round trip to a majority with that of the others, or a follower's round trip to the leader
+     * with the leader's to a majority. The other side is estimated without this member, and with as many bytes ahead.
      */
     private Comparison link(NodeId member, @Nullable Slowness known) {
         Figures figures = speeds.latest().of(member);
@@ -124,7 +125,7 @@ record SlownessRules(SpeedHistory speeds, NodeId leader, Set<NodeId> voters, Set
         long others = member.equals(leader)
                 ? ofOthers(member, other -> majorityWithout(member, other, figures.bytesAhead()))
                 : majorityWithout(member, leader, seen == null ? 0 : seen.bytesAhead());
-        // A restart makes a member forget how fast its link once was.
+        // A confirmed slow link stays one, because a restart makes a member forget how fast its link once was.
         boolean wasFast = own / RATIO > figures.bestRoundTrip()
                 || (known != null
                         && known.kind() == Kind.LINK
@@ -140,7 +141,10 @@ record SlownessRules(SpeedHistory speeds, NodeId leader, Set<NodeId> voters, Set
                 voter -> voter.equals(member) ? UNKNOWN : speeds.worst().roundTrip(other, voter, byteCount));
     }
 
-    /** If the others pause too, a round trip may include a pause at each end, which says nothing of the link. */
+    /**
+     * The round trip below which no link is slow. It is higher if the others pause too, because a round trip may then
+     * include a pause at each end, which says nothing of the link.
+     */
     private long linkFloor(NodeId member) {
         boolean isFull = member.equals(leader)
                 && speeds.latest().rows().values().stream().anyMatch(Figures::hasFullLink);

@@ -33,14 +33,17 @@ import reactor.core.publisher.Sinks;
  */
 public final class SpeedCheck {
 
-    /** A timer shows pauses by being late. Until it does, it runs rarely, and unevenly, to miss no regular pauses. */
+    /**
+     * The periods of the timer that detects pauses by being late, while it has found none. They are uneven, so that
+     * regular pauses cannot always fall between its ticks.
+     */
     private static final List<Duration> QUIET_TICKS =
             List.of(Duration.ofMillis(370), Duration.ofMillis(610), Duration.ofMillis(430));
 
     private static final Duration TICK = Duration.ofMillis(50);
     private static final int TICKS_AFTER_PAUSE = 100;
 
-    /** A busy loop delays its timers too, but by less. */
+    /** A timer that is later than this shows a pause. A busy loop delays its timers too, but by less. */
     private static final long SHORTEST_PAUSE = Duration.ofMillis(50).toNanos();
 
     private final GroupContext group;
@@ -68,7 +71,7 @@ public final class SpeedCheck {
         this.write = write;
     }
 
-    /** Its elements mean nothing. */
+    /** Measures pauses, sends pings, and runs the rounds while this node leads. The elements mean nothing. */
     public Flux<?> run(Logger logger) {
         if (group.host().isShared()) {
             return Flux.empty();
@@ -99,7 +102,7 @@ public final class SpeedCheck {
                 });
     }
 
-    /** Each ping ends with its timeout, which limits how many overlap. */
+    /** Pings all members whenever the leader asks for that. The pings' timeout limits how many overlap. */
     private Flux<?> probes() {
         return probes.asFlux()
                 .flatMap(

@@ -17,8 +17,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The lines of a leader's question about speed, or of a member's answer. The first has their own fields. Each other one
- * begins with its kind, so that a later release can add some. Readers throw {@link IllegalArgumentException}.
+ * The lines of a leader's question about speed, or of a member's answer. The first line has the sender's own fields.
+ * Each other line begins with its kind, so that a later release can add kinds. Readers throw
+ * {@link IllegalArgumentException}.
  */
 record SpeedMessage(List<String> lines) {
 
@@ -30,7 +31,7 @@ record SpeedMessage(List<String> lines) {
         return new SpeedMessage(List.of(own.encode())).with(FAILED, probations.encode().stream());
     }
 
-    /** Carries the result of the last round, so that each member can go on with it as the next leader. */
+    /** A question with the result of the last round, so that each member can go on from there as the next leader. */
     static SpeedMessage question(String first, Succession known) {
         return new SpeedMessage(List.of(first))
                 .with(FAILED, known.probations().encode().stream())

@@ -66,7 +66,7 @@ final class SpeedRounds {
      */
     record Question(long byteCount, long roundTrip) {
 
-        /** The second field is unused, but readers require it. */
+        /** Encodes this as one line. Its second field is unused, but readers require it. */
         String encode() {
             return Fields.line(byteCount, false, roundTrip);
         }
@@ -94,7 +94,7 @@ final class SpeedRounds {
     }
 
     /**
-     * Each question ends with its timeout, which limits how many rounds overlap.
+     * Runs the rounds. The questions' timeout limits how many rounds overlap.
      *
      * @param write appends an entry that changes nothing
      */
@@ -107,7 +107,7 @@ final class SpeedRounds {
                 .flatMap(needsWrite -> needsWrite ? Mono.when(askAll(), written) : askAll(), Integer.MAX_VALUE);
     }
 
-    /** Returns whether a disk is under suspicion, and nothing was written that would show how it is now. */
+    /** Judges a round. Returns whether a disk is suspect, and nothing was written that would show how it is now. */
     private boolean judge() {
         Figures own = ownFigures.get();
         SortedMap<NodeId, Slowness> before = succession.slowMembers();
@@ -202,7 +202,7 @@ final class SpeedRounds {
                 .doOnNext(answer -> answers.put(peer.id(), read(peer.id(), answer)));
     }
 
-    /** A release that does not know the question refuses it, which still shows the round trip. */
+    /** The figures in an answer. A refusal by a release without this question has none, but shows the round trip. */
     private Figures read(NodeId member, Forwarded answer) {
         if (answer.outcome() != Forwarded.Outcome.DONE) {
             return Figures.NONE;

@@ -103,7 +103,7 @@ public final class Applier<C, R> {
         return isInBlockingBatch;
     }
 
-    /** Whether it has begun to apply entries, so that the state may be neither the first one nor a snapshot's. */
+    /** Whether any entry has begun to be applied, so that the state may be neither the initial one nor a snapshot's. */
     public boolean hasBegun() {
         return hasBegun;
     }
@@ -180,7 +180,7 @@ public final class Applier<C, R> {
             return snapshots
                     .restore(snapshot, replica)
                     .then(group.threads().change(() -> SnapshotDigests.check(group, snapshot, replica)))
-                    // A test kit can tell more exactly what is wrong with the state.
+                    // The observer is told even so, because a test kit can say better what is wrong with the state.
                     .doOnError(
                             SnapshotDigests.WrongStateException.class,
                             wrong -> group.observer().onRestored(snapshot))

@@ -38,7 +38,10 @@ public final class DigestRecorder {
         this.check = check;
     }
 
-    /** On the io thread, when the storage was opened. After a run without digests, they may be calculated otherwise. */
+    /**
+     * Voids the stored digest if this run has no digests, because a later run may calculate them differently. On the io
+     * thread, when the storage was opened.
+     */
     public static void prepare(GroupContext group, GroupStorage storage, StateMachine<?, ?, ?> machine) {
         if (!ReplayCheck.hasDigests(group, machine)) {
             DigestStorage.of(storage.log()).voidDigest();
@@ -50,13 +53,13 @@ public final class DigestRecorder {
         digests.wake();
     }
 
-    /** Either some member has another digest than this one, or all members have the same. */
+    /** Takes the result of a comparison: true if some member has another digest, false if all members have the same. */
     public void onCompared(boolean isDifferent) {
         areReplicasDifferent = isDifferent;
         (isDifferent ? differences : digests).wake();
     }
 
-    /** Never ends, and has a timer only right after a write. A difference does not wait for that. */
+    /** Stores new digests, with a pause after each write; never ends. A difference voids the digest at once. */
     public Flux<Long> run() {
         return Flux.merge(digests.rounds(this::storeAndPause), differences.rounds(this::storeAndPause));
     }
@@ -65,12 +68,15 @@ public final class DigestRecorder {
         return isOutdated() ? store().then(Mono.delay(PAUSE, group.loop())) : Mono.empty();
     }
 
-    /** If this fails, the next digest tries again. */
+    /** Stores or voids the digest. If the disk fails, the next digest tries again. */
     private Mono<Void> store() {
         return Mono.defer(() -> update(this::wanted)).onErrorComplete(StorageException.class);
     }
 
-    /** Before a snapshot is adopted, because the next start cannot see that the commands in it were not checked. */
+    /**
+     * Stores the digest at once if it is marked as unchecked. Call it before a snapshot is adopted, because the next
+     * start cannot see that the commands in the snapshot were not checked.
+     */
     public Mono<Void> storeMark() {
         boolean isUnchecked = wanted().filter(StoredDigest::isUnchecked).isPresent();
         return isUnchecked && isOutdated() ? store().publishOn(group.loop()) : Mono.empty();

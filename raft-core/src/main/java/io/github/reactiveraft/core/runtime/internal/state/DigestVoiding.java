@@ -40,7 +40,7 @@ public final class DigestVoiding {
         this.voiding = group.failing().retriedTask();
     }
 
-    /** Before a node starts. If the disk fails, the node tries again when it restores its state. */
+    /** Voids the digests before a node starts. If the disk fails, the node tries again when it restores its state. */
     static Mono<Void> atStart(GroupContext group, GroupStorage storage) {
         return isDue(group) ? voidAll(storage).onErrorComplete(StorageFailures::costsOneSnapshot) : Mono.empty();
     }
@@ -49,7 +49,7 @@ public final class DigestVoiding {
         return group.settings().digestEntryCount() == 0;
     }
 
-    /** After a restore, which may be that of a peer's snapshot. If the disk fails, {@link #retries} goes on. */
+    /** Voids the digests after a restore, perhaps of a peer's snapshot. If the disk fails, {@link #retries} goes on. */
     Mono<Void> attempt() {
         if (!isDue(group)) {
             return Mono.empty();
@@ -73,7 +73,7 @@ public final class DigestVoiding {
         drain.wake();
     }
 
-    /** Never ends. It has no timer unless an attempt has failed. */
+    /** Repeats a failed attempt after a pause; never ends. It has no timer unless an attempt has failed. */
     public Flux<Void> retries() {
         return drain.rounds(
                 () -> hasFailed ? Mono.delay(PAUSE, group.loop()).then(Mono.defer(this::attempt)) : Mono.empty());
@@ -88,7 +88,7 @@ public final class DigestVoiding {
                         .then());
     }
 
-    /** A damaged snapshot is skipped, because no state is ever restored from it. */
+    /** Voids the digest of one snapshot. A damaged snapshot is skipped, because no state is ever restored from it. */
     private static Mono<Void> voidOne(GroupStorage storage, RewritableSnapshots snapshots, EntryId id) {
         return Mono.usingWhen(
                         storage.onIo(() -> snapshots.open(id)).flatMap(Mono::justOrEmpty),

@@ -53,10 +53,10 @@ public final class DivergenceDetector {
     }
 
     /**
-     * Creates one that tells what it finds.
+     * Creates a detector that reports the results of its comparisons.
      *
      * @param compared gets true when any member has another digest, and false when all members have the same
-     * @param agreed gets the index just before that false
+     * @param agreed gets the index at which all members agree, just before {@code compared} gets false
      */
     public DivergenceDetector(
             GroupContext group,

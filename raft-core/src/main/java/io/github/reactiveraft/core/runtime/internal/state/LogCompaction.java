@@ -21,7 +21,7 @@ import reactor.util.retry.Retry;
  */
 public final class LogCompaction {
 
-    /** A snapshot that keeps failing takes at most one part in this many of the time. */
+    /** The pause after a failed snapshot is this multiple of the time that the attempt took. */
     private static final int RETRY_FACTOR = 60;
 
     private static final Duration LONGEST_RETRY_PAUSE = Duration.ofMinutes(10);
@@ -90,7 +90,7 @@ public final class LogCompaction {
                 .mergeWith(retries);
     }
 
-    /** A failure is reported until an attempt succeeds, so the next one comes as soon as its cost allows. */
+    /** The pause before the next attempt: as short as the cost allows, because a failure is reported until then. */
     private static Duration retryPause(Duration cost) {
         long nanos = Math.min(cost.toNanos() * RETRY_FACTOR, LONGEST_RETRY_PAUSE.toNanos());
         return Duration.ofNanos(Math.max(nanos, PAUSE.toNanos()));

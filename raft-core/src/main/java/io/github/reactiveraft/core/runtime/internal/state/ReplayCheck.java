@@ -50,7 +50,7 @@ public final class ReplayCheck {
         this.newest = expected;
     }
 
-    /** One that expects nothing, and keeps nothing. */
+    /** A check that expects no digest, and keeps none. */
     static ReplayCheck off() {
         return new ReplayCheck(false, null, 0);
     }
@@ -74,7 +74,7 @@ public final class ReplayCheck {
         return group.settings().digestEntryCount() > 0 && Replica.declaresDigest(machine);
     }
 
-    /** From any thread. */
+    /** Whether this node checks its replays at all; from any thread. */
     boolean isOn() {
         return isOn;
     }
@@ -99,7 +99,10 @@ public final class ReplayCheck {
         return isDue;
     }
 
-    /** A snapshot replaces the state. It has a digest of its own, and what it covers is not replayed. */
+    /**
+     * A snapshot replaces the state. That ends the check if the snapshot covers the expected entry, or if the state is
+     * disputed. The snapshot has a digest of its own.
+     */
     public void onRestoring(long index) {
         StoredDigest wanted = expected;
         if (wanted != null && (index >= wanted.entry().index() || isDisputed())) {
@@ -114,7 +117,7 @@ public final class ReplayCheck {
         StoredDigest wanted = expected;
         if (wanted != null) {
             isDue = index == wanted.entry().index() && term == wanted.entry().term();
-            // The log has lost that entry for good, as in a forced recovery: it is another history.
+            // The log has lost the expected entry for good, as in a forced recovery, so there is nothing to compare.
             if (!isDue
                     && (index >= wanted.entry().index() || term > wanted.entry().term())) {
                 end();
@@ -123,8 +126,8 @@ public final class ReplayCheck {
     }
 
     /**
-     * Compares the state with the expected digest. An exception from the state machine skips that, as it does with the
-     * other members. If the stored digest is another one, the check {@link #needsWitnesses}.
+     * Compares the state with the expected digest. An exception from the state machine skips the comparison, as it does
+     * between members. If the digests differ, the check {@link #needsWitnesses}.
      *
      * @throws IllegalStateException if the witnesses do not confirm the state
      */
@@ -154,7 +157,7 @@ public final class ReplayCheck {
 
     /**
      * Takes the present digests of other members, none of them before the disputed entry. If a majority has the
-     * replayed state, it was the former run that went astray. While no entry is being applied.
+     * replayed state, it was the former run that went astray. Call it while no entry is being applied.
      *
      * @throws IllegalStateException if they cannot confirm the state
      */
@@ -225,7 +228,7 @@ public final class ReplayCheck {
         return Optional.ofNullable(newest).map(digest -> digest.withMarks(coverage.isUnchecked(), 0));
     }
 
-    /** The same when the node applies no more entries, and its log ends at this index; from any thread. */
+    /** What the next start is to expect if the node applies no more entries, and its log ends here; from any thread. */
     Optional<StoredDigest> last(long lastIndex) {
         long limit = coverage.limitAtEnd(!isPending(), lastIndex);
         return newest().map(digest -> digest.withMarks(digest.isUnchecked(), limit));

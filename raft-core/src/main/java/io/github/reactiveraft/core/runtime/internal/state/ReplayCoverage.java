@@ -26,7 +26,7 @@ final class ReplayCoverage {
         uncheckedIndex = stored != null && stored.isUnchecked() ? digestIndex : 0;
     }
 
-    /** On the state machine's thread. */
+    /** Notes an applied entry; on the state machine's thread. */
     void onApplied(long index, boolean isExecuted) {
         appliedIndex = index;
         if (isExecuted && index > digestIndex && index <= formerLimit) {

@@ -18,7 +18,7 @@ public final class ReplayedChanges<R> {
     private final long maxBytes;
     private final ObjLongConsumer<List<Change<R>>> watchers;
 
-    /** By their index. Each counts with at least a few bytes, so the limit bounds their number too. */
+    /** The held changes by their index. Each counts with at least a few bytes, so the limit bounds their number too. */
     private final SortedMap<Long, List<Change<R>>> held = new TreeMap<>();
 
     private long byteCount;
@@ -70,7 +70,7 @@ public final class ReplayedChanges<R> {
         }
     }
 
-    /** A snapshot has replaced the state, so nothing will tell whether these changes were right. */
+    /** Drops the held changes: a snapshot has replaced the state, so nothing will tell whether they were right. */
     public void restored() {
         held.clear();
     }

@@ -67,7 +67,7 @@ public final class SnapshotDigests {
             restored = "its digest is " + HexFormat.of().toHexDigits(digest) + " instead of "
                     + HexFormat.of().toHexDigits(stored.value());
         } catch (Throwable thrown) {
-            // It has worked for the captured state. A field that the snapshot lacks is often null.
+            // digest() has worked for the captured state, so this one differs. Often the snapshot lacks a field.
             restored = "digest() now throws " + thrown.getClass().getName();
             cause = thrown;
         }

@@ -134,7 +134,7 @@ public final class SnapshotTaker {
         return taking.problem().isPresent();
     }
 
-    /** Emits for each of them how long it had been worked on. */
+    /** Emits for each failed snapshot how long it had been worked on. */
     Flux<Duration> failures() {
         return failures.asFlux();
     }

@@ -57,14 +57,17 @@ public final class StateDigests<R> {
     private long lastIndex;
     private long lastTerm;
 
-    /** Whether the state is that after this entry. */
+    /** Whether the state is the one right after the entry at {@code lastIndex}. */
     private boolean isAtLastEntry;
 
     private @Nullable Applied<R> last;
     private long period = UNKNOWN;
     private long takenAt;
 
-    /** The digest that is due replaces no later one, because a peer may be away, or have none for this entry yet. */
+    /**
+     * Whether the digest that is due is an extra one, at the end of a change of the members. It replaces no later
+     * digest, because a peer may be away, or have none for this entry yet.
+     */
     private boolean isExtra;
 
     /** Before the first command, nothing can differ, so a group that is never used sends nothing. */
@@ -74,7 +77,7 @@ public final class StateDigests<R> {
         this(group, replica, results, ReplayCheck.off());
     }
 
-    /** Until the check has passed, no digest is taken for the peers: the check can tell better what is wrong. */
+    /** Until the replay check has passed, no digest is taken for the peers: the check can tell better what is wrong. */
     public StateDigests(GroupContext group, Replica<?, R> replica, Codec<R> results, ReplayCheck check) {
         this.check = check;
         this.group = group;
@@ -116,7 +119,10 @@ public final class StateDigests<R> {
                 || (period != former && former != UNKNOWN && group.time().nanos() - takenAt >= PERIOD.toNanos() / 2);
     }
 
-    /** A new member has replayed the log with no digest of its own to check, and the next one may follow at once. */
+    /**
+     * Whether this entry completes a change of the members. A digest is due there, because a new member has replayed
+     * the log with no digest of its own to check, and the next change may follow at once.
+     */
     private static boolean endsChangeOfMembers(EntryBatch entries, long index) {
         if (entries.type(index) != EntryType.MEMBERSHIP) {
             return false;
@@ -154,7 +160,7 @@ public final class StateDigests<R> {
                 .onErrorComplete();
     }
 
-    /** The state is no longer that after the latest entry. */
+    /** Notes that the state is no longer the one after the latest entry, so that no digest is taken of it. */
     void forget() {
         isAtLastEntry = false;
         hasState = true;
@@ -237,7 +243,7 @@ public final class StateDigests<R> {
         return taken.asFlux();
     }
 
-    /** A peer has stopped, perhaps before this node could ask for its digest; on the loop. Returns the answer. */
+    /** A peer stops as diverged, perhaps before this node has its digest; on the loop. Returns the answer. */
     public Bytes onPeerDiverged() {
         divergences.emitNext(true, FAIL_FAST);
         return Bytes.empty();

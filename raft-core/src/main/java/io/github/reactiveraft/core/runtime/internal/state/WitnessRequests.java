@@ -23,7 +23,7 @@ import reactor.core.publisher.Mono;
 /** Both sides of {@link MessageType#PRESENT_DIGEST}, which collects the {@link Witnesses} for a disputed replay. */
 public final class WitnessRequests {
 
-    /** For so many of the longest election timeouts, a peer may still be replaying its own log. */
+    /** A peer is asked for so many of the longest election timeouts, because it may still be replaying its own log. */
     private static final int PATIENCE = 3;
 
     private static final int ANSWER_BYTES = 3 * Long.BYTES;

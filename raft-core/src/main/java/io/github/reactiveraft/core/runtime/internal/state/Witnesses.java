@@ -13,7 +13,7 @@ import java.util.TreeMap;
  * The digests of other members, which may confirm a replay that has not given the node's own stored digest. Under load,
  * each is of another entry. The node itself does not count, or one member with a new release would confirm the next.
  *
- * @param digests those that have matched, and those of entries that the replay has not reached
+ * @param digests the digests that have matched, and those of entries that the replay has not reached
  * @param index up to which they were compared
  */
 record Witnesses(Quorum quorum, SortedMap<NodeId, StoredDigest> digests, long index) {
@@ -22,7 +22,7 @@ record Witnesses(Quorum quorum, SortedMap<NodeId, StoredDigest> digests, long in
         digests = Collections.unmodifiableSortedMap(new TreeMap<>(digests));
     }
 
-    /** Drops those that disagree with the replayed state, which must not be beyond {@link #next}. */
+    /** Drops the digests that disagree with the replayed state, which must not be beyond {@link #next}. */
     Witnesses compare(StoredDigest replayed) {
         long reached = replayed.entry().index();
         SortedMap<NodeId, StoredDigest> left = new TreeMap<>(digests);

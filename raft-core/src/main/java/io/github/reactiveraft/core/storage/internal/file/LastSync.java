@@ -54,12 +54,12 @@ public record LastSync(long writer, long formerWriter, long segment, long positi
                     new EntryId(body.getLong(), body.getLong()));
             return found.writer == writer || found.formerWriter == writer ? found : NONE;
         } catch (NoSuchFileException | StorageException | BufferUnderflowException | IllegalArgumentException none) {
-            // The log and the journal are then judged by their own content.
+            // Without a valid record, the log and the journal are judged by their own content.
             return NONE;
         }
     }
 
-    /** The start of the file. It lies in one sector, so a power cut leaves either the old or the new one. */
+    /** The bytes for the file's start. They lie in one sector, so a power cut leaves the old or the new record. */
     ByteBuffer encode() {
         ByteBuffer body = ChecksummedBlock.start(BODY_BYTES);
         body.putLong(writer).putLong(formerWriter).putLong(segment).putLong(position);

@@ -49,7 +49,7 @@ public final class LastSyncFile {
             file.write(
                     0,
                     isOld ? ByteBuffer.allocate(PAGE_BYTES).put(sync.encode()).clear() : sync.encode());
-            // Closing an idle log costs no sync: without the news of the close, damage only claims more.
+            // The close of an idle log is not synced. If that record is lost, damage only seems to have cost more.
             if (hasMoved) {
                 file.force();
             }

@@ -66,12 +66,12 @@ public final class StateDigestFile {
         }
     }
 
-    /** From any thread. */
+    /** The stored digest, if there is one; from any thread. */
     public Optional<StoredDigest> stored() {
         return Optional.ofNullable(stored);
     }
 
-    /** If this fails, the file has the former digest, which is still true, or none. */
+    /** Stores a digest. If that fails, the file has the former digest, which is still true, or none. */
     public void store(StoredDigest digest) {
         write(digest, writer);
     }

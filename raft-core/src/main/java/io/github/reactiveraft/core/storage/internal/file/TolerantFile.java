@@ -45,12 +45,12 @@ public class TolerantFile extends ForwardingFile {
                 : OptionalLong.empty();
     }
 
-    /** Whether a read has ever met one, even if it was replaced since. */
+    /** Whether a read has ever met a bad sector, even if that was replaced since. */
     public boolean hasBadSectors() {
         return hasBadSectors;
     }
 
-    /** From now on, a read that fails although no sector is bad is not made good by its repetition. */
+    /** From now on, a read that fails although no sector is bad throws, even if its repetition succeeds. */
     public void reportTransientFailures() {
         isStrict = true;
     }
@@ -106,7 +106,7 @@ public class TolerantFile extends ForwardingFile {
         }
     }
 
-    /** A disk replaces a bad sector when it is written. */
+    /** Writes, and forgets the bad sectors in that range, because a disk replaces a bad sector when it is written. */
     @Override
     public void write(long position, ByteBuffer source) throws IOException {
         long end = position + source.remaining();

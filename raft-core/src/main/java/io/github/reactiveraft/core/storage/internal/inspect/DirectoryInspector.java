@@ -139,7 +139,7 @@ public final class DirectoryInspector implements Closeable {
         return log.index().lastEntryWith(snapshots.newest());
     }
 
-    /** What the directory lacks behind {@link #lastEntry}, even if that was given up; null if nothing is known to. */
+    /** What the directory lacks behind {@link #lastEntry}, even if that was given up; null if no loss is known. */
     public @Nullable LostEnd lostEnd() {
         return lostEnd;
     }
@@ -172,7 +172,7 @@ public final class DirectoryInspector implements Closeable {
             throw new IllegalStateException("Nobody owns " + disk.locate(""));
         }
         if (lostEnd != null && disk.list("").contains(JournalMark.NAME)) {
-            // Takes over from the mark, for the case that the decision is interrupted or undone.
+            // Records the loss before the journal's mark is deleted, in case the decision is interrupted or undone.
             MissingTailFile.write(writable, lostEnd.lastKnown());
         }
         // The directory may be moved to another host next.
@@ -321,7 +321,7 @@ public final class DirectoryInspector implements Closeable {
         return lastKnown;
     }
 
-    /** A decision that is not carried out yet proves how far the log has reached. Returns that entry if it is lost. */
+    /** The entry that a pending forced recovery names, if the log has lost it since; else {@link EntryId#NONE}. */
     private EntryId judgeDecision(long term, StorageVerdict loss) throws IOException {
         EntryId named =
                 owner == null ? EntryId.NONE : ForcedRecoveryFile.lostSinceDecision(disk, owner, term, lastEntry());

@@ -113,7 +113,7 @@ final class InspectionFindings {
         }
     }
 
-    /** The same for damage to a journal whose mark an operator has deleted. */
+    /** Accepts the loss in one finding about a damaged journal, because an operator has deleted the journal's mark. */
     void giveUp(int number) {
         losses.add(number);
         StorageFinding finding = found.get(number);

@@ -137,7 +137,7 @@ public final class HostJournal {
             creating = "";
         }
         if (current().isEmpty()) {
-            // The unfinished file takes the space that the logs need.
+            // No journal could be created. Its unfinished file is deleted, because the logs need the space.
             cleanup(() -> false).run();
         }
     }
@@ -182,7 +182,7 @@ public final class HostJournal {
         return isCleanupAwaited.getAndSet(false);
     }
 
-    /** As of the last cleanup. */
+    /** The journals that the last cleanup has kept for directories that it could not see. */
     public KeptJournals kept() {
         return old.kept();
     }
@@ -193,7 +193,7 @@ public final class HostJournal {
      * @param doAllServe is asked at once, whether each replica of this host is a ready member of its group
      */
     public Runnable cleanup(BooleanSupplier doAllServe) {
-        // In this order, because the answer says nothing about a log that fails afterwards.
+        // The ended logs are collected first, because doAllServe says nothing about a log that fails afterwards.
         Map<JournalWriter, Set<Long>> ended = new LinkedHashMap<>();
         writers.forEach(writer -> writer.abandonedLogs().ifPresent(logs -> ended.put(writer, logs)));
         boolean allServe = doAllServe.getAsBoolean();

@@ -32,7 +32,7 @@ public final class JournalErasure {
     public List<String> remaining() throws IOException {
         Disk disk = storage.journalDirectory();
         List<String> names = disk.list("");
-        // Also for a journal that was deleted before the erasure, which a power cut could bring back.
+        // The sync is needed even if the journal was deleted before the erasure: a power cut could bring it back.
         disk.forceDirectory("");
         List<String> kept = earlier.stream().filter(names::contains).toList();
         if (!kept.isEmpty()) {
@@ -63,7 +63,7 @@ public final class JournalErasure {
         try {
             return IdentityFile.read(directory).owner().group().equals(group);
         } catch (IOException | StorageException unreadable) {
-            // An interrupted deletion or restore may leave no identity file. The directory's name must do then.
+            // An interrupted deletion or restore may leave no identity file. Then the directory's name decides.
             String path = directory.locate("");
             String name = path.substring(Math.max(path.lastIndexOf('/'), path.lastIndexOf('\\')) + 1);
             return name.startsWith(group);

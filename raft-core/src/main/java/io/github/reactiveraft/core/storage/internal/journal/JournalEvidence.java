@@ -103,7 +103,7 @@ final class JournalEvidence {
         boolean isNeeded = named.contains(journal) || !Collections.disjoint(logs.numbers(), unreplayed);
         boolean mayLackDirectory = !unseen.isEmpty() || (!logs.areAll() && !isNeeded);
 
-        // A new catalog knows nothing of earlier replicas.
+        // A missing directory counts as gone only under the journal's catalog: a new one knows no earlier replicas.
         boolean isSameCatalog = logs.host() == 0 ? !starts.isEmpty() : logs.host() == host;
         boolean areGoneForGood = isComplete && isSameCatalog;
         if (mayLackDirectory && !areGoneForGood) {

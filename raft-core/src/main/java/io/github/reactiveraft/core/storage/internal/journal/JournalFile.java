@@ -83,7 +83,10 @@ final class JournalFile {
         return earliest + Math.floorMod(-earliest, blockBytes(size));
     }
 
-    /** Less than half a block goes to the logs of earlier batches, in case that their summaries are lost too. */
+    /**
+     * How many headers a summary may copy: those of its batch, and less than half a block of earlier ones, in case
+     * their summaries are lost too.
+     */
     private int copyCount(int recordCount) {
         return recordCount + blockBytes(size) / 128;
     }
@@ -129,7 +132,7 @@ final class JournalFile {
         file.force();
     }
 
-    /** The summary lies inside a record of padding, whose header shows that no log has lost anything with it. */
+    /** Adds a batch's summary, inside a record of padding, whose header shows that no log loses anything with it. */
     private void putSummary(Batch batch) {
         Iterator<JournalRecord> oldest = recent.values().iterator();
         while (recent.size() > copyCount(batch.writes().size())) {

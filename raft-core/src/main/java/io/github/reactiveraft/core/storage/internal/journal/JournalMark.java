@@ -22,7 +22,7 @@ public record JournalMark(long journalId, int journalBytes, long log) {
     private static final long MAGIC = 0x314E_524A_4641_5246L;
     private static final int BODY_BYTES = 20;
 
-    /** The number of any other directory's log seems to be up to billions of starts away. */
+    /** A copy of a directory may have missed so many starts. An unrelated log seems up to billions of starts away. */
     private static final int MAX_MISSED_STARTS = 1_000;
 
     /**
@@ -32,18 +32,18 @@ public record JournalMark(long journalId, int journalBytes, long log) {
         return 31 * start.drawn() + start.start();
     }
 
-    /** The same for the start before this one. */
+    /** Like {@link #logOf}, for the start before this one. */
     public static long logBefore(Incarnation start) {
         return 31 * start.drawn() + start.previous();
     }
 
-    /** Whether a log is of this data, but of a start that this copy of the data has missed. */
+    /** Whether a log number belongs to the same data as this copy, but to a start that the copy has missed. */
     static boolean isMissedBy(Incarnation copy, long log) {
         long startsAhead = ((log - 31 * copy.drawn()) >> Integer.SIZE) - (copy.previous() >> Integer.SIZE);
         return log != logOf(copy) && log != logBefore(copy) && startsAhead >= 0 && startsAhead <= MAX_MISSED_STARTS;
     }
 
-    /** Returns nothing if the file is damaged. */
+    /** Reads the mark of a directory; empty if the file is damaged. */
     static Optional<JournalMark> read(Disk disk) throws IOException {
         ByteBuffer block = ByteBuffer.allocate(ChecksummedBlock.OVERHEAD + BODY_BYTES);
         try (DiskFile file = TolerantFile.open(disk, NAME)) {

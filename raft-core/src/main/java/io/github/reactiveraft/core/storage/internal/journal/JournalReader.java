@@ -36,7 +36,7 @@ public final class JournalReader {
     private final Predicate<String> isWritten;
     private final Map<ScanKey, JournalScan> scans = new LinkedHashMap<>();
 
-    /** A scan that has assumed another length cannot tell whether the file was cut off. */
+    /** The key of a cached scan. A scan that has assumed other lengths cannot tell whether the file was cut off. */
     private record ScanKey(long journalId, int expectedBytes, long fileBytes) {}
 
     /** @param isWritten whether the file of this name may still change */
@@ -101,8 +101,8 @@ public final class JournalReader {
     }
 
     /**
-     * Usually the segments of a log without a mark have everything. But somebody may have deleted the mark. A log has a
-     * checkpoint between two journals, so only the one that reaches farthest matters.
+     * Searches all journals for a log without a mark. Usually its segments have everything, but somebody may have
+     * deleted the mark. A log has a checkpoint between two journals, so only the journal that reaches farthest matters.
      */
     private JournalReplay fromAnyFile(Disk log, String segment, long number) throws IOException {
         JournalReplay farthest = JournalReplay.NONE;
@@ -189,7 +189,7 @@ public final class JournalReader {
 
     private synchronized JournalScan scan(TolerantFile file, JournalMark mark) throws IOException {
         if (isWritten.test(mark.journalName())) {
-            // Only an old copy of a directory asks for such a file.
+            // The file may still change, so its scan is not cached. Only an old copy of a directory asks for it.
             return newScan(file, mark);
         }
         ScanKey key = new ScanKey(mark.journalId(), mark.journalBytes(), file.size());

@@ -35,11 +35,11 @@ public record JournalReplay(String segment, List<EncodedFrames> frames, SyncedEn
         return new ReplayedFile(log, name, name.equals(segment) ? frames : List.of());
     }
 
-    /** Makes the frames durable in a log. Whatever its inspection has found to claim must be durable before. */
+    /** Makes the frames durable in a log. Any loss that its inspection has found must be recorded durably before. */
     public void writeInto(Disk log) throws IOException {
         if (!frames.isEmpty()) {
             try (ReplayedFile file = open(log, segment)) {
-                // Finds the bad sectors again.
+                // Reading the whole file finds its bad sectors again, which persist() has to know.
                 file.read(0, ByteBuffer.allocate(Math.toIntExact(file.size())));
                 file.persist();
             }
@@ -59,7 +59,7 @@ public record JournalReplay(String segment, List<EncodedFrames> frames, SyncedEn
         try (Segment last = Segment.open(log, segment, owner, open(log, segment))) {
             SegmentScan scan = new SegmentScan(new SegmentReadBuffer(last, SCAN_BYTES), 0);
             if (scan.nextHeader(end, last.size()) != null) {
-                // A log that has left its journal has a later frame, and no gap in the journal concerns it.
+                // A later frame shows that the log has left its journal. Without a mark, no gap there concerns it.
                 return isMarked ? this : withBeyond(null);
             }
             long framesEnd =
@@ -68,7 +68,7 @@ public record JournalReplay(String segment, List<EncodedFrames> frames, SyncedEn
         }
     }
 
-    /** In a reused segment, zeros must follow the last frame, or the old bytes there look like a torn write. */
+    /** Adds zeros behind the last frame. In a reused segment, the old bytes there would look like a torn write. */
     private JournalReplay withZeros(Segment last, long from) {
         long before = last.header().blankEnd(synced.position());
         if (before <= from || last.file().firstUnreadable(from, before).isPresent()) {

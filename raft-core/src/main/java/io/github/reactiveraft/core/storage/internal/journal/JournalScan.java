@@ -57,7 +57,7 @@ final class JournalScan {
                 .orElse(0);
         isTorn = !newest.isEndOfJournal();
         neededFrom = newest.neededFrom();
-        // A bad sector may have held the proof that the last batch was synced.
+        // The last batch counts as synced if a bad sector may have held the proof of that.
         boolean isEndUnreadable =
                 isTorn && isUnreadable(file, newest.syncedUpTo(), newest.end(), JournalRecord.HEADER_BYTES);
         syncedUpTo = Math.max(recordedEnd, isEndUnreadable ? newest.end() : newest.syncedUpTo());
@@ -70,7 +70,7 @@ final class JournalScan {
         if (file.size() != ringBytes) {
             lastGap = new Gap(file.size(), Long.MAX_VALUE);
         } else if (endOfBatches < recordedEnd) {
-            // The record is only a lower bound, so any later batch may be lost too.
+            // The recorded end is only a lower bound, so any later batch may be lost too.
             lastGap = new Gap(endOfBatches, Long.MAX_VALUE);
         } else if (isTorn && mayHideBatch(file, newest.end())) {
             lastGap = new Gap(newest.end(), Long.MAX_VALUE);
@@ -96,12 +96,12 @@ final class JournalScan {
         return hasSummaries && lastGap == null && ringBytes == createdBytes;
     }
 
-    /** If this is false, nothing shows that the record was synced, so it may be torn. */
+    /** Whether anything shows that this record was synced. If not, it may be torn. */
     boolean wasSynced(JournalRecord header) {
         return header.offset() < syncedUpTo;
     }
 
-    /** If this is false, the record has had its checkpoint, and may be overwritten. */
+    /** Whether the record's log may still need it. If not, it has had its checkpoint, and may be overwritten. */
     boolean isNeeded(JournalRecord header) {
         return header.offset() >= neededFrom;
     }

@@ -24,7 +24,7 @@ public interface JournalStorage extends HostStorage, JournalDirectories {
     /**
      * One of {@link #groupDirectories}.
      *
-     * @param id present if it has the name under which the host keeps or deletes a replica
+     * @param id present if the directory has the name under which the host keeps or deletes a replica
      * @param group the name of the group whose data it has; empty if that is not known
      */
     record GroupDirectory(String path, Optional<GroupId> id, String group) {}

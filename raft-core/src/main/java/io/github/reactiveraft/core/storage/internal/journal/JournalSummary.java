@@ -45,7 +45,7 @@ record JournalSummary(long from, List<JournalRecord> records) {
         return new JournalSummary(header.segment(), records);
     }
 
-    /** Takes the rest of this batch in its buffer, which must have zeros there. */
+    /** Writes the summary into the rest of the batch's buffer, which must have zeros there. */
     void write(ByteBuffer out, JournalFile.Batch batch, long journalId) {
         long offset = batch.start() + out.position();
         int length = (int) (batch.end() - offset) - JournalRecord.HEADER_BYTES;

@@ -48,7 +48,7 @@ final class JournalSyncRecorder {
     }
 
     /**
-     * Never blocks.
+     * Notes that the journal is synced up to this offset, and stores that within a second. Never blocks.
      *
      * @param attempt runs the write of the record, and handles its failure
      */
@@ -66,7 +66,7 @@ final class JournalSyncRecorder {
         }
     }
 
-    /** Blocks. Afterwards the record no longer changes. */
+    /** Stores the last sync if the journal is still needed, and never changes the record afterwards. Blocks. */
     synchronized void close(boolean isJournalNeeded) throws IOException {
         try {
             if (isJournalNeeded) {

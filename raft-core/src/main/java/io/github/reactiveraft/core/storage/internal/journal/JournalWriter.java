@@ -100,8 +100,8 @@ public final class JournalWriter {
         }
 
         /**
-         * Never blocks. Once the frames are durable, {@code onEnd} gets the nanoseconds that the disk took. It gets
-         * nothing if the log must sync them itself.
+         * Adds frames to the journal, without blocking. Once the frames are durable, {@code onEnd} gets the nanoseconds
+         * that the disk took. It gets nothing if the log must sync them itself.
          */
         public void write(EncodedFrames frames, Consumer<OptionalLong> onEnd) {
             if (!offer(this, new JournalFile.Write(mark.log(), frames, onEnd))) {

@@ -3,7 +3,7 @@ package io.github.reactiveraft.core.storage.internal.journal;
 import java.util.List;
 
 /**
- * The journals that a directory may need which cannot be seen.
+ * The journals that are kept because a directory which cannot be seen may need them.
  *
  * @param doAllServe whether they are kept although all replicas serve, so that only an operator can end that
  */

@@ -23,7 +23,7 @@ final class OldJournals {
     private final Disk disk;
     private final JournalReader reader;
 
-    /** Remembered, because a journal may be kept for long. Guarded by this. */
+    /** The logs of each journal, so that one which is kept for long is scanned only once. Guarded by this. */
     private final Map<String, JournalEvidence.Logs> logs = new TreeMap<>();
 
     private volatile KeptJournals kept = KeptJournals.NONE;
@@ -50,7 +50,7 @@ final class OldJournals {
     }
 
     /**
-     * Blocks.
+     * Deletes the journals that no log needs. Blocks.
      *
      * @param isInUse whether an open log may still use the journal of this name
      */
@@ -98,7 +98,8 @@ final class OldJournals {
     }
 
     /**
-     * An old copy can be recognised only during its first starts, so an empty file remembers each log that it lacks.
+     * Whether a journal must stay for a directory that an old copy has replaced. Such a copy can be recognised only
+     * during its first starts, so an empty file remembers each log that the copy lacks.
      */
     private boolean awaitsOriginal(String name, JournalEvidence evidence) throws IOException {
         List<String> files = disk.list("");
@@ -130,7 +131,7 @@ final class OldJournals {
         return known;
     }
 
-    /** Another process may use the directory from now on. */
+    /** Deletes nothing from now on, because another process may use the directory. */
     synchronized void close() {
         isClosed = true;
     }

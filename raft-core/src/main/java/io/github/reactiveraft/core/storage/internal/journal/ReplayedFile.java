@@ -43,7 +43,7 @@ public final class ReplayedFile extends TolerantFile {
         return count;
     }
 
-    /** A file that was cut off still gets all frames. */
+    /** The size includes all frames from the journal, even if the file was cut off before them. */
     @Override
     public long size() throws IOException {
         return frames.isEmpty()
@@ -51,7 +51,7 @@ public final class ReplayedFile extends TolerantFile {
                 : Math.max(super.size(), frames.lastEntry().getValue().end());
     }
 
-    /** What the journal has is readable. */
+    /** Bytes that the journal has count as readable, even if their sector in the file is bad. */
     @Override
     public OptionalLong firstUnreadable(long from, long before) {
         OptionalLong first = super.firstUnreadable(from, before);
@@ -67,7 +67,7 @@ public final class ReplayedFile extends TolerantFile {
 
     /**
      * Makes the frames durable in the file. Only a whole page can replace a bad sector, so what was unreadable beside
-     * the frames becomes zeros: any claim that it causes must be durable before.
+     * the frames becomes zeros. Any loss that those bytes show must be recorded durably before.
      */
     public void persist() throws IOException {
         if (frames.isEmpty()) {
@@ -84,7 +84,7 @@ public final class ReplayedFile extends TolerantFile {
             }
         }
         force();
-        // A disk that has failed once may not give back what was just written.
+        // With bad sectors, the frames stay in memory, because the disk may not give back what was just written.
         if (!hasBadSectors()) {
             frames.clear();
         }

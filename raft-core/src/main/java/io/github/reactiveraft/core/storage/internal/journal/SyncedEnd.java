@@ -5,8 +5,8 @@ import io.github.reactiveraft.api.spi.StorageException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far a journal proves that the last segment of a log was durable. It stands in for the frames with which a log
- * that syncs by itself proves that: invalid bytes before this position are damage, and no torn write.
+ * How far a journal proves that the last segment of a log was durable. A log that syncs by itself proves that with its
+ * later frames. Invalid bytes before this position are damage, and no torn write.
  *
  * @param last the entry with which the log ended there; {@link EntryId#NONE} if that is not known
  * @param hole the damage to the journal that has cost frames before this position, or null if there is none
@@ -20,7 +20,7 @@ public record SyncedEnd(
 
     public static final SyncedEnd NONE = new SyncedEnd(0, EntryId.NONE, null, null);
 
-    /** Whether this is damage to the journal, and not to the log. */
+    /** Whether this failure is damage to the journal, and not to the log. */
     public boolean isCause(@Nullable StorageException why) {
         return why != null && (why.equals(hole) || why.equals(beyond));
     }

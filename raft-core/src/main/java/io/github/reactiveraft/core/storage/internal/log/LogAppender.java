@@ -110,7 +110,7 @@ public final class LogAppender {
         return sizes.fileFor(FrameSizes.needed(0), 0);
     }
 
-    /** Continues in that segment, durably. The earlier ones are never reused, because their frames would stay. */
+    /** Continues durably in the fresh segment. The earlier ones are never reused, because their frames would stay. */
     public SegmentHeader switchToFresh() throws IOException {
         rollTo(freshBytes());
         spares.reuseFrom(segment.header().number());

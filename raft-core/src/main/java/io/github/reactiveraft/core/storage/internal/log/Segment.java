@@ -83,7 +83,7 @@ public final class Segment implements Closeable {
         return open(disk, name, owner, TolerantFile.open(disk, name));
     }
 
-    /** The same with a file that is open. It is closed if this fails. */
+    /** Opens a segment from a file that is open already. The file is closed if this fails. */
     public static Segment open(Disk disk, String name, FileOwner owner, TolerantFile file) throws IOException {
         String path = disk.locate(name);
         boolean opened = false;

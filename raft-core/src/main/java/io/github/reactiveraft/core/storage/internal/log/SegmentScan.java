@@ -65,7 +65,7 @@ public final class SegmentScan {
         return Math.max(end, firstUnreadable(from, end).orElse(-1) + 1);
     }
 
-    /** Looks at these bytes, at the rest of a frame that begins with them, and at the zeros that must follow. */
+    /** The first unreadable byte in this range, in the rest of a frame that begins there, or in the zeros behind. */
     private OptionalLong firstUnreadable(long from, long before) throws IOException {
         Segment segment = buffer.segment();
         Frame header = headerAt(from);

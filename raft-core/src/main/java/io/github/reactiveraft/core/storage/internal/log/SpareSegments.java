@@ -186,7 +186,7 @@ final class SpareSegments implements Closeable {
         return false;
     }
 
-    /** Segments with a lower number are deleted when they become obsolete. */
+    /** From now on, segments with a lower number are deleted instead of reused when they become obsolete. */
     void reuseFrom(long number) {
         firstReusable = number;
     }

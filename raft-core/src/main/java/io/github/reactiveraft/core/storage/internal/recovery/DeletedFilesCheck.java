@@ -36,7 +36,7 @@ final class DeletedFilesCheck {
         lockKey = lockKey();
     }
 
-    /** False if the directory was moved away, or replaced by a copy. */
+    /** Whether the directory is still at its path: false if it was moved away, or replaced by a copy. */
     boolean isInPlace() throws IOException {
         try {
             return Objects.equals(lockKey, lockKey());

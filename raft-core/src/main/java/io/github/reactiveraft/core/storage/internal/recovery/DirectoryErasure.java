@@ -91,14 +91,14 @@ final class DirectoryErasure implements ErasableLog.Steps {
         return new ErasableLog.Leftovers(passing, otherDirectories);
     }
 
-    /** Also under the name that it has while it waits for reuse. */
+    /** Whether a file is a segment before the fresh one, also under the name that it has while it waits for reuse. */
     private boolean isEarlierSegment(String name) {
         long first = Objects.requireNonNull(fresh, "The log has not moved on").number();
         return Segment.inOrder(List.of(name.replace(AtomicFile.TEMPORARY, ""))).stream()
                 .anyMatch(segment -> Segment.number(segment) < first);
     }
 
-    /** For work that leaves the log as it is, so that a lack of space or of file descriptors is harmless. */
+    /** Runs work that leaves the log as it is, so a lack of space or file descriptors does not close the storage. */
     private void unlessFull(BackgroundWork.Work work) {
         List<DiskFullException> noRoom = new ArrayList<>();
         change.accept(() -> {

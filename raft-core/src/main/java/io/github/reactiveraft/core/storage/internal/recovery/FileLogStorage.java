@@ -234,7 +234,7 @@ public final class FileLogStorage implements LogStorage, WatchedDirectory, Journ
             failed = false;
             throw StorageErrors.full(directory(), e);
         } catch (IOException e) {
-            // The open segment is still sound, and may be in a directory that somebody has moved away from its journal.
+            // The open segment is still sound. It is sealed, as its directory may have been moved from its journal.
             quietly(open::seal);
             throw e;
         }
@@ -259,9 +259,7 @@ public final class FileLogStorage implements LogStorage, WatchedDirectory, Journ
         }
     }
 
-    /**
-     * The file is opened by its name, so it must not be written if another directory has taken the place of this one.
-     */
+    /** Records the last sync, unless another directory has taken this one's place: the file is opened by its name. */
     private void record(OpenLog open) throws IOException {
         if (deletedFiles.isInPlace()) {
             open.recordLastSync();
@@ -368,7 +366,7 @@ public final class FileLogStorage implements LogStorage, WatchedDirectory, Journ
         } catch (IOException e) {
             throw failedWrite(e);
         }
-        // The repair gives another state.
+        // The stored digest is voided, because the repair will give the node another state.
         voidDigest();
     }
 

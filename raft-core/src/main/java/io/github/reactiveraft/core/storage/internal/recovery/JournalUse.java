@@ -119,12 +119,12 @@ final class JournalUse {
         if (JournalMark.delete(disk)) {
             return true;
         }
-        // Either somebody has deleted the mark, or the directory is not where it was.
+        // No mark was found: either somebody has deleted it, or the directory is not where it was.
         List<String> names = disk.list("");
         return names.contains(HardStateFile.NAME) && !names.contains(JournalMark.NAME);
     }
 
-    /** The log has failed, and will make no further checkpoint. */
+    /** Retires the journal, because the log has failed, and will make no further checkpoint. */
     void onFailure() {
         if (lease != null) {
             lease.retireJournal();

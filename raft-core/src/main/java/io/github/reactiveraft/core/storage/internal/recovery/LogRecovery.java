@@ -95,7 +95,7 @@ final class LogRecovery {
             report.badSectors(files.lastSegment());
             end = full;
         }
-        // No frame can follow here to take over what the journal or the record of the last sync has proved.
+        // The last segment has no room for a frame that proves what only the journal or the last-sync record proves.
         boolean restsOnOtherFile = end.equals(full) && (replay.synced().position() > 0 || scan.restsOnLastSync());
         if ((isSuspect && isDamagedAtItsEnd(end)) || (restsOnOtherFile && index.contains(snapshot))) {
             end = continueInNewSegment(segmentBytes);
@@ -171,8 +171,8 @@ final class LogRecovery {
     }
 
     /**
-     * By deleting the mark, an operator gives up what a damaged journal has lost. That counts only for the only voter
-     * of a group: any other one can get its entries back, and must not vote without them.
+     * Whether an operator has given up what a damaged journal has lost, by deleting the mark. That counts only for the
+     * only voter of a group: any other one can get its entries back, and must not vote without them.
      */
     private boolean isLossAccepted(LogScan scan) {
         return scan.endsAtJournalDamage() && !files.names().contains(JournalMark.NAME) && isAlone(scan.log());
@@ -224,7 +224,7 @@ final class LogRecovery {
 
     /**
      * Continues in a new segment. The last one ends in damage that would look like a torn write, if there were no
-     * damaged snapshot, journal or record of the last sync. That file is about to go or change; from then on, the
+     * damaged snapshot, journal or record of the last sync. That other file is about to go or change; from then on, the
      * following segment proves the damage.
      */
     private SegmentScan.End continueInNewSegment(int segmentBytes) throws IOException {

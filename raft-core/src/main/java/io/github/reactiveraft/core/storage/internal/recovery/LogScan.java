@@ -165,7 +165,7 @@ public final class LogScan {
             disconnect(segment, end.position(), 0, provenByLastSync(segment, end.position(), what));
             endedWithIfKnown(closedWith());
         } else if (log.isConnected() && provenEnd(segment) > segment.size()) {
-            // Without its header, the file itself does not show that it was cut off.
+            // The file was cut off, which it does not show by itself if its header is lost.
             disconnect(segment, end.position(), 0, whyNotSynced(segment, end.position(), end.position()));
             endedWithIfKnown(closedWith());
         }
@@ -188,7 +188,7 @@ public final class LogScan {
         boolean isNext =
                 last == null ? isLossUnknown || log.expectedIndex() == header.firstIndex() : last.equals(before);
         if (!isNext && !log.isConnected() && log.index().lastEntry().equals(before)) {
-            // An earlier start has gone on from before this damage, which says nothing about later writes.
+            // An earlier start has continued the log from before the damage, so that says nothing about later writes.
             isDamaged = false;
         } else if (!isNext) {
             log.strandAfter(before);
@@ -224,7 +224,7 @@ public final class LogScan {
             garbageEnd = garbageEnd < 0 ? frames.endOfWritten(position) : garbageEnd;
             if (position < syncedEnd) {
                 position = skip(segment, position, syncedEnd, whyNotSynced(segment, position, garbageEnd));
-                // What follows the hole is judged by itself.
+                // Behind the synced part, the end of the invalid bytes is searched anew.
                 garbageEnd = position < syncedEnd ? garbageEnd : -1;
                 continue;
             }
@@ -255,12 +255,15 @@ public final class LogScan {
         return lastSync.segment() == segment.header().number() ? lastSync.position() : 0;
     }
 
-    /** Damage that the segments show by themselves gets the same claim at each start, so the record is left out. */
+    /**
+     * The last entry according to the record of the last sync, if only that record shows the damage. Otherwise it is
+     * left out, so that damage which the segments show by themselves is judged the same at each start.
+     */
     private EntryId closedWith() {
         return restsOnLastSync ? lastSync.closedWith() : EntryId.NONE;
     }
 
-    /** Names the damaged file, if a frame is invalid that another file proves to have been durable. */
+    /** The error for an invalid frame that another file proves to have been durable. It names the damaged file. */
     private StorageException whyNotSynced(Segment segment, long position, long garbageEnd) throws IOException {
         StorageException own = frames.provenDamage(position, garbageEnd, true);
         if (own != null) {

@@ -176,7 +176,8 @@ public final class LogScanResult {
     }
 
     /**
-     * A segment goes on from an earlier entry, because the later ones were unreadable once. They may still be needed.
+     * Keeps the entries after {@code before} as stranded, because they may still be needed. A segment continues from
+     * that earlier entry, since they were unreadable once.
      */
     void strandAfter(EntryId before) {
         if (index.contains(before) && index.lastIndex() > before.index()) {

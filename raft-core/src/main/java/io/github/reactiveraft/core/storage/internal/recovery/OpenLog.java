@@ -200,7 +200,7 @@ final class OpenLog {
         recorder.storeSoon(appender.synced());
     }
 
-    /** Call after {@link #finish}. */
+    /** Records where the log ends, and that it was closed there. Call it after {@link #finish}. */
     void recordClose() throws IOException {
         recorder.storeClosed(appender.synced(), index.lastEntry());
     }

@@ -38,7 +38,7 @@ final class RecoveryReport implements LogScan.Report {
     public void damaged(Segment segment, long offset, long byteCount, StorageException why) {
         if (synced.isCause(why)) {
             LOG.warn("Found damage, check the device: {}", why.getMessage());
-            // Earlier damage to the log may be harmless by now.
+            // Damage to the journal replaces any earlier damage to the log, which may be harmless by now.
             firstDamage = why;
         } else {
             damaged(segment.path(), why);

@@ -19,7 +19,7 @@ final class SyncRecorder {
 
     private final BackgroundWork background;
 
-    /** Each task stores the latest position, so tasks that have queued up cost only one sync. */
+    /** The position that the next task stores, so that tasks which have queued up cost only one sync. */
     private volatile LogPosition latest;
 
     /**

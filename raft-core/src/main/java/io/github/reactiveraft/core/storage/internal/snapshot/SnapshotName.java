@@ -30,7 +30,7 @@ public final class SnapshotName {
         return stem(lastIncluded) + ".received" + AtomicFile.TEMPORARY;
     }
 
-    /** The name of another version of an adopted snapshot, until it replaces that. */
+    /** The temporary name of a rewritten snapshot, until it replaces the adopted one. */
     static String rewritten(EntryId lastIncluded, long attempt) {
         return stem(lastIncluded) + ".rewritten-" + attempt + AtomicFile.TEMPORARY;
     }
