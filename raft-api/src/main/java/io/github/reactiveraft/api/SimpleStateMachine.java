@@ -53,7 +53,7 @@ public abstract class SimpleStateMachine<S, C, Q, R> implements StateMachine<C, 
     private final Codecs<C, Q, R> codecs;
     private volatile S state;
 
-    /** Doubles with each warning, so that a state that keeps growing is reported again. */
+    /** The state size that causes the next warning. It doubles each time, so further growth is reported again. */
     private transient long warningBytes = LARGE_STATE_BYTES;
 
     /** The size of the state when it was last encoded or restored. */

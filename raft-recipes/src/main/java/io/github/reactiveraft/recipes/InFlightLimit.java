@@ -14,9 +14,9 @@ import reactor.core.scheduler.Scheduler;
 
 /**
  * Limits the ordinary requests of one {@link Recipes} that are under way; further ones wait here, in their order.
- * Renewals go past it, so they neither queue behind the application's backlog nor find the client full. But nothing
- * passes what is in a socket or a log, so while a session lives, only as much is under way as is answered soon. For any
- * thread.
+ * Renewals bypass this limit, so they neither queue behind the application's backlog nor find the client full. But a
+ * renewal cannot pass requests that are already in a socket or a log. So while a session lives, the limit also shrinks
+ * to the bytes that the cluster answers soon. For any thread.
  */
 final class InFlightLimit {
     /** Well below what a client and a node let wait by default. */
@@ -46,7 +46,7 @@ final class InFlightLimit {
         }
     }
 
-    /** How many bytes are answered within the time that they may delay a renewal. */
+    /** Estimates how many bytes of requests may be under way without delaying a renewal for too long. */
     private static final class Pace {
         /** About what a request takes on a link and in a log beside its values. */
         private static final int REQUEST_BYTES = 128;
@@ -68,7 +68,7 @@ final class InFlightLimit {
             return clock.now(TimeUnit.NANOSECONDS);
         }
 
-        /** It at most doubles, because a fast answer to a few bytes says little about many. */
+        /** Adjusts the estimate to an answer's delay. It at most doubles, because a few bytes say little about many. */
         void onAnswer(long bytesUnderWay, long sentAt) {
             long delay = Math.max(1, now() - sentAt);
             fastest = Math.min(fastest, delay);

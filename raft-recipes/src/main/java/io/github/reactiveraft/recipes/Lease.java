@@ -128,7 +128,7 @@ public final class Lease {
         return calls;
     }
 
-    /** Subscribes to a release when no call is running. A caller does not wait for a call that it has given up. */
+    /** Releases once no blocking call runs. If one still runs, the result is empty at once, and the release follows. */
     <T> Mono<T> afterCalls(Supplier<Mono<T>> release) {
         Optional<Mono<Void>> running = calls.running();
         running.ifPresent(returned ->

@@ -86,7 +86,7 @@ public final class RecipeMachine
         }
     }
 
-    /** An overload must not cost a client its session, nor keep it from giving back what it holds. */
+    /** Commands for sessions, and releases, are urgent: an overload must not end a session or block a release. */
     @Override
     public boolean bypassesCommandQueues(RecipeMessage command) {
         return command instanceof SessionRules.Renew
@@ -201,7 +201,7 @@ public final class RecipeMachine
     @Override
     public Map<String, Long> figures() {
         RecipeUsage now = usage;
-        // An erasure has to name the entries that no read shows any more, and that are not deleted yet.
+        // The third figure lets an erasure report that expired entries are still stored, although no read shows them.
         return store.nextExpiry() <= store.now()
                 ? Map.of("used", now.usedBytes(), "quota", now.quotaBytes(), "copies expired-rows", 1L)
                 : Map.of("used", now.usedBytes(), "quota", now.quotaBytes());

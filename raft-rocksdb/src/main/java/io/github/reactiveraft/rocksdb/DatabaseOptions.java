@@ -80,9 +80,11 @@ final class DatabaseOptions implements AutoCloseable {
     }
 
     /**
-     * A longer manifest would keep the first and last keys of former files. An erasure cannot switch this on for
-     * itself, because {@code MutableDBOptions} lacks both options, and nothing else makes an open database begin a new
-     * manifest. Each snapshot copies the manifest, too. The second option has no setter.
+     * Returns options with which RocksDB begins a new manifest at each edit, because a longer manifest would keep the
+     * first and last keys of deleted files. Only an erasure needs that, but it cannot be switched on later:
+     * {@code MutableDBOptions} lacks both options, and nothing else makes an open database begin a new manifest. A
+     * short manifest also helps snapshots, which copy it. The options are set by name, because the second has no
+     * setter.
      */
     private static Options withNewManifestForEachEdit() {
         Properties named = new Properties();

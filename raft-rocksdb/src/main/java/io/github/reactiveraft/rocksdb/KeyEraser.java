@@ -29,7 +29,7 @@ final class KeyEraser {
     private static final Duration LONGEST_WAIT = Duration.ofMinutes(1);
     private static final Duration PAUSE = Duration.ofMillis(20);
 
-    /** Left for the log and for flushes. */
+    /** The disk space that an erasure leaves free for the log and for flushes. */
     private static final long SPARE_BYTES = 128 << 20;
 
     /** No table and no header has this key. */
@@ -55,9 +55,9 @@ final class KeyEraser {
     }
 
     /**
-     * Begins at once. Does not fail the database, which notices by itself if it cannot go on.
+     * Begins an erasure at once. If it fails, the database is not marked as failed: it notices its faults itself.
      *
-     * @param readers those that are open now. A compaction keeps whatever they can see
+     * @param readers the readers that are open now. The erasure waits for them, as a compaction keeps what they can see
      */
     Mono<Void> begin(Collection<DatabaseReader> readers) {
         if (!idle.tryAcquire()) {
@@ -90,7 +90,7 @@ final class KeyEraser {
         flush();
         requireSpace();
         db.compactRange(db.getDefaultColumnFamily(), null, null, options);
-        // A manifest has the files before its only edit, with their first and last keys. So one more edit is needed.
+        // A manifest also lists the files from before its only edit, with their key ranges. So force another edit.
         db.delete(writes, UNUSED_KEY);
         flush();
         Set<String> obsolete = notLive();
@@ -108,11 +108,11 @@ final class KeyEraser {
         }
     }
 
-    /** Snapshots keep the present files until the end, and a compaction without room would stop the node. */
+    /** Throws unless a second copy of the store fits: snapshots keep the old files, and a full disk stops the node. */
     private void requireSpace() throws RocksDBException {
         long needed = db.getLongProperty("rocksdb.live-sst-files-size") + SPARE_BYTES;
         File place = directory.toFile();
-        // Some file systems tell no sizes.
+        // A total of 0 means that the file system reports no sizes.
         if (place.getTotalSpace() > 0 && place.getUsableSpace() < needed) {
             throw new StorageException(
                     StorageException.Reason.FULL,
@@ -130,7 +130,7 @@ final class KeyEraser {
                 .filter(name -> name.endsWith(".sst") || name.startsWith("MANIFEST"))
                 .toList());
         List<String> live = db.getLiveFiles(false).files;
-        // Each of these begins with a slash.
+        // RocksDB puts a slash before each name.
         live.forEach(name -> names.remove(name.substring(1)));
         return names;
     }

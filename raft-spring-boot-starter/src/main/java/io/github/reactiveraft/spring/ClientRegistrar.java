@@ -113,7 +113,7 @@ final class ClientRegistrar implements ImportBeanDefinitionRegistrar {
                     .group(group, new StateMachineBeanFinder(beans, environment).codecs());
         }
 
-        /** @param raft the name of the bean that it wraps */
+        /** @param raft the name of the {@code RaftClient} bean that the result wraps */
         @SuppressWarnings("unchecked") // The group runs a record machine.
         static RecordClient records(String raft, ConfigurableListableBeanFactory beans) {
             return RecordClient.of((RaftClient<Command<?>, Query<?>, ServiceMessage>) beans.getBean(raft));

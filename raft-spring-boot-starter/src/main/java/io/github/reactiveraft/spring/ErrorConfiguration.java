@@ -10,7 +10,7 @@ import org.springframework.web.reactive.config.WebFluxConfigurer;
 import org.springframework.web.reactive.result.method.annotation.ResponseEntityResultHandler;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
-/** Lets every error describe the {@link WholeRequest}, whichever advice has handled it. */
+/** Lets every error response say whether its request may have changed data; see {@link WholeRequest}. */
 @Configuration(proxyBeanMethods = false)
 @Conditional(ServiceCondition.OrRecords.class)
 final class ErrorConfiguration {

@@ -43,7 +43,7 @@ final class ErrorPageEditor implements BeanPostProcessor {
     }
 
     /**
-     * One that adds the field of {@link WholeRequest}.
+     * Returns an editor that adds {@link WholeRequest#FIELD} to the error page if the request may have changed data.
      *
      * @param keyedRequest finds the attribute {@link KeyedRequest#NAME} of the request that the bean is given
      */
@@ -67,7 +67,7 @@ final class ErrorPageEditor implements BeanPostProcessor {
             return bean;
         }
         ProxyFactory proxy = new ProxyFactory(bean);
-        // The application may inject the bean by its class.
+        // The proxy extends the bean's class, because the application may inject the bean by that class.
         proxy.setProxyTargetClass(true);
         proxy.addAdvice((MethodInterceptor) call -> edited(bean, call));
         try {
@@ -78,7 +78,7 @@ final class ErrorPageEditor implements BeanPostProcessor {
         }
     }
 
-    /** Such a method would run on the proxy, whose fields are empty. */
+    /** Whether the class has a final method. That would run on the proxy itself, whose fields are empty. */
     private static boolean hasFinalMethod(Class<?> type) {
         return ReflectionUtils.getUniqueDeclaredMethods(
                                 type,

@@ -6,8 +6,9 @@ import org.springframework.http.ProblemDetail;
 import org.springframework.web.context.request.async.AsyncRequestTimeoutException;
 
 /**
- * The timeout of a request whose commands may have run. Spring's own exception stands for a plain 503, which callers
- * repeat. All of Spring's handlers ask the exception for their answer, and a handler that chooses its own keeps it.
+ * The timeout of a request whose commands may have run. It replaces Spring's exception, which gives a plain 503 that
+ * callers repeat. Spring's handlers take the status, headers and body from this exception, while a handler of the
+ * application can still choose its own response.
  */
 final class IncompleteTimeoutException extends AsyncRequestTimeoutException {
 

@@ -131,7 +131,7 @@ final class JacksonRules {
                 .toList();
     }
 
-    /** Finds serializers. It is not thread-safe, so each call makes a new one. */
+    /** Returns Jackson's context for finding serializers. That is not thread-safe, so each call makes a new one. */
     Object context() {
         return call(mapper, isJackson2 ? "getSerializerProviderInstance" : "_serializationContext");
     }

@@ -109,7 +109,7 @@ final class KeyedRequest {
         return hasBoundClient ? numbers.inTurn(shard, name, counted) : counted;
     }
 
-    /** The same for each repetition. Without a key, the request is not repeated, and its ids are random. */
+    /** A text that identifies the request, and is equal for its repetitions. It is random if the request has no key. */
     synchronized String identity() {
         if (identity == null) {
             identity = key == null ? new BigInteger(128, new SecureRandom()).toString() : key.identity();

@@ -15,7 +15,7 @@ import reactor.core.publisher.Mono;
  */
 record LegacyGuestKeys(RequestKey given, IdempotencyKeys settings, Calls shard, Runnable onDoubt) {
 
-    /** @param suffix ends each key of the command */
+    /** @param suffix is appended to each idempotency key of the command */
     <R> Mono<R> submit(Command<R> command, String suffix) {
         String key = given.prefix() + suffix;
         String withCookies = given.formerPrefix() + suffix;

@@ -154,7 +154,7 @@ final class MapperOutput {
                         place,
                         found);
             }
-            // If the parts cannot be told apart in the output, only the output is safe to show.
+            // Output that cannot be split into the value's items or fields gives null, and so is shown unchanged.
             if (value instanceof Collection<?> items) {
                 Object all = unwrapsSingleItems && items.size() == 1 ? Collections.singletonList(content) : content;
                 return all instanceof List<?> list && list.size() == items.size() ? new Node(all, place, found) : null;

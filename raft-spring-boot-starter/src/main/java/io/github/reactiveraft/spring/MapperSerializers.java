@@ -24,7 +24,7 @@ import org.springframework.util.ClassUtils;
  */
 final class MapperSerializers {
 
-    /** For a value that the application's code writes or replaces, whatever its serializer is. */
+    /** Stands in for the serializer of a place whose value the application's code writes or replaces. */
     private static final Object OWN_CODE = new Object();
 
     private final Object mapper;
@@ -33,7 +33,7 @@ final class MapperSerializers {
     private final boolean hasDecorators;
     private final Map<Class<?>, Place> roots = new ConcurrentHashMap<>();
 
-    /** So a record that contains its own type has the same places at every depth. */
+    /** One place for each property writer, so a record that contains its own type has the same places at any depth. */
     private final Map<Object, Place> placesByWriter = new ConcurrentHashMap<>();
 
     /** @param written what the mapper writes for a constant of an enum */
@@ -124,7 +124,7 @@ final class MapperSerializers {
             return new Form(false, typeId(), Map.of((String) call(member, "getName"), component), true);
         }
 
-        /** An unwrapping serializer has other names for the properties, so the plain one takes its place. */
+        /** The serializer of a value here. An unwrapping one renames properties, so the plain one is used instead. */
         private Object serializerOf(Object value) {
             if (assigned != null
                     && !(StockSerializers.isOfJackson(assigned.getClass())
@@ -177,7 +177,7 @@ final class MapperSerializers {
         return property(container, Form.CONTENT);
     }
 
-    /** What a record's serializer has no property for can only come from the application's code. */
+    /** The place of a record's property. One that the serializer does not know counts as the application's own. */
     Place property(Form record, String name) {
         Place place = record.parts().get(name);
         return place == null ? declared() : place;
@@ -196,7 +196,7 @@ final class MapperSerializers {
         return places;
     }
 
-    /** A getter can take the place of a component, and return something else. */
+    /** The place of a property. It counts as declared unless Jackson itself writes the record's component. */
     private Place placeOf(Object writer, @Nullable String component) {
         Object member = ask(writer, "getMember");
         if (!StockSerializers.isOfJackson(writer.getClass())
@@ -224,7 +224,7 @@ final class MapperSerializers {
                 || !rules.filter(filters, id, value).stream().allMatch(StockSerializers::isStockFilter);
     }
 
-    /** Constants that share a name mask each other. */
+    /** Whether the mapper writes the same for two constants of an enum, which hides the difference between them. */
     private boolean sharesNames(Class<?> constants) {
         return Stream.of(constants.getEnumConstants())
                         .<@Nullable Object>map(written)

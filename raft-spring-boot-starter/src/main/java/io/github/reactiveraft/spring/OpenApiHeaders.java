@@ -18,7 +18,8 @@ import org.springframework.web.method.HandlerMethod;
 
 /**
  * Makes springdoc show the headers that an {@link Idempotent} parameter stands for, in place of that parameter. It
- * marks the operations, and adds the headers to the finished document, which shows what the application has declared.
+ * first marks the operations, and adds the headers only to the finished document, so that it can skip the headers that
+ * the application has declared itself.
  */
 final class OpenApiHeaders implements GlobalOperationCustomizer, GlobalOpenApiCustomizer {
 
@@ -27,7 +28,7 @@ final class OpenApiHeaders implements GlobalOperationCustomizer, GlobalOpenApiCu
     private static final String SHARED = "#/components/parameters/";
 
     static {
-        // springdoc keeps one list of these for all applications of a class loader.
+        // This is done only once, because springdoc keeps one list of ignored types for a whole class loader.
         SpringDocUtils.getConfig().addRequestWrapperToIgnore(ServiceClient.class, ServiceClient.KeySource.class);
     }
 

@@ -76,7 +76,7 @@ final class ProblemAdvice {
         return headers;
     }
 
-    /** @param isRepeatable whether the same request with the same key can finish it */
+    /** The answer to a request that may be partly done. It is repeatable if a retry with its key can finish it. */
     static ProblemDetail incomplete(boolean isRepeatable) {
         return isRepeatable
                 ? problem(503, "incomplete", PART_TEXT + SAME_KEY_TEXT)

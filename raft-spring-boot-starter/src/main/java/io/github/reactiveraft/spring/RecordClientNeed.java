@@ -21,8 +21,8 @@ import org.springframework.util.ReflectionUtils;
 
 /**
  * Tells whether an application cannot start unless the starter provides a {@link RecordClient}. Only then does the
- * starter run a {@code RecordMachine} bean. Any other application may run that machine by other means, and relies on
- * what its node has run so far.
+ * starter run a {@code RecordMachine} bean. Any other application may run that machine by other means, so the starter
+ * must not change what its node runs.
  */
 final class RecordClientNeed {
 
@@ -31,7 +31,7 @@ final class RecordClientNeed {
 
     private RecordClientNeed() {}
 
-    /** Creates no bean. */
+    /** Whether a bean requires a {@link RecordClient} that the application does not declare. Creates no bean. */
     static boolean isLeftToStarter(ConfigurableListableBeanFactory beans) {
         return beans.containsBeanDefinition(BEAN)
                 || (BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, RecordClient.class, true, false).length

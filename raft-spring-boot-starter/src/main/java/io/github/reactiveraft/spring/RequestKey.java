@@ -95,12 +95,12 @@ record RequestKey(String value, @Nullable String user, List<String> credentials)
         return isRandom() ? prefixWith(List.of()) : prefix();
     }
 
-    /** The start of the keys of its commands. Only a caller with the same one gets their results. */
+    /** The start of the idempotency keys of the request's commands. Only a caller with this prefix gets the results. */
     String prefix() {
         return prefixWith(relevantCredentials());
     }
 
-    /** The same on an instance that includes the cookies; see {@link LegacyGuestKeys}. */
+    /** The {@link #prefix} as older instances compute it, with the cookies; see {@link LegacyGuestKeys}. */
     String formerPrefix() {
         return UUID.matcher(value).find() ? prefixWith(credentials) : prefix();
     }

@@ -36,8 +36,9 @@ class ServiceCondition implements ConfigurationCondition {
     }
 
     /**
-     * Or a record machine, whose errors get the same answers. An application that makes the state machine itself may
-     * have its own answers in a place that an advice would come before, so it must ask for these.
+     * Whether the cluster runs a service or a record machine. If the application makes the state machine of a record
+     * machine itself, it must also set {@code raft.web.problem-details}, because the starter's advice could otherwise
+     * take errors away from its own error handling.
      */
     static final class OrRecords extends ServiceCondition {
 
@@ -50,7 +51,7 @@ class ServiceCondition implements ConfigurationCondition {
         }
     }
 
-    /** Instead, a record machine whose errors are left to the application. */
+    /** Whether the cluster runs a record machine whose errors are left to the application. */
     static final class OwnRecordMachine extends ServiceCondition {
 
         @Override
@@ -60,8 +61,8 @@ class ServiceCondition implements ConfigurationCondition {
     }
 
     /**
-     * Or a {@code RecordMachine} bean. An application that makes the state machine itself keeps the mapping of Jackson,
-     * because that of a service refuses bodies which it has accepted so far.
+     * Whether the cluster runs a service or a {@code RecordMachine} bean. An application that makes the state machine
+     * itself keeps Jackson's JSON mapping, because a service's mapping would refuse some bodies that Jackson accepts.
      */
     static final class OrRecordBean extends ServiceCondition {
 

@@ -50,14 +50,14 @@ final class ShutdownListener implements ApplicationListener<ContextClosedEvent>,
             Member.of(context)
                     .ifPresent(member -> member.host().replicas().subscribe(replica -> handOver(replica.node())));
         }
-        // A test slice has virtual time, which does not pass while this waits.
+        // A test slice does not wait for its workers, because its virtual time would not pass during the wait.
         if (!context.containsBean(ClientRegistrar.TIMERS)) {
             stopWorkers();
         }
         watches.end();
     }
 
-    /** Other listeners and all beans come later, because they may close what the effects use. */
+    /** Stops the workers of durable consumers and waits, before other listeners and beans close what effects use. */
     private void stopWorkers() {
         Duration grace = Binder.get(context.getEnvironment())
                 .bind("spring.lifecycle.timeout-per-shutdown-phase", Duration.class)
@@ -71,7 +71,7 @@ final class ShutdownListener implements ApplicationListener<ContextClosedEvent>,
             }
         }
         try {
-            // Not block(), which Reactor refuses on some threads. A client of the application may have virtual time.
+            // Waits in real time, as a client's timeout may be virtual. Reactor refuses block() on some threads.
             Mono.when(stops).toFuture().get(grace.plus(CloseHooks.LIMIT).toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();

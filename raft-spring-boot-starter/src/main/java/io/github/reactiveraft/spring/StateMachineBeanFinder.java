@@ -55,7 +55,7 @@ final class StateMachineBeanFinder {
                 && !RecipesCondition.areElsewhere(environment);
         this.namedService = environment.getProperty("raft.service", "").strip();
         String other = isHosting ? beanBesideServices(beans) : onlyBean(beans);
-        // Otherwise it is only a definition, from which the application makes a state machine or a client itself.
+        // The starter runs a RecordMachine bean only as a last choice, and if the application needs a client for it.
         List<String> records = namesOf(beans, RecordMachine.class);
         this.isRecordBean = other == null
                 && records.size() == 1

@@ -35,7 +35,7 @@ final class StockSerializers {
                         .allMatch(STOCK_FORMATS::contains);
     }
 
-    /** Whether it writes what {@code @JsonValue} marks. */
+    /** Whether this is Jackson's serializer for a member with {@code @JsonValue}. */
     static boolean writesOneValue(Object serializer) {
         return isOfJackson(serializer.getClass())
                 && serializer.getClass().getSimpleName().equals("JsonValueSerializer");
@@ -57,7 +57,7 @@ final class StockSerializers {
         return type.getName().startsWith("tools.jackson.") || type.getName().startsWith("com.fasterxml.jackson.");
     }
 
-    /** Reads what Jackson has no getter for. It is empty if no field has one of the names and a value. */
+    /** Reads a field that Jackson has no getter for. Empty if no field with one of these names has a value. */
     static Optional<Object> field(Object target, String... names) {
         return fields(target, field -> List.of(names).contains(field.getName())).findFirst();
     }

@@ -89,7 +89,7 @@ final class UnansweredErrors {
         }
     }
 
-    /** No status invites the caller to try again, because nothing knows what else the request has done. */
+    /** The status that replaces a 500, or null. It never invites a retry, since the request may be partly done. */
     private static @Nullable Integer statusOf(@Nullable Object given, @Nullable Object thrown) {
         if (!(given instanceof Integer status && status == 500)) {
             return null;

@@ -48,7 +48,7 @@ final class WatchShutdown {
         commands = wrapper;
     }
 
-    /** Those of all clients of services that use the application's node or client, whether or not they are beans. */
+    /** The workers of all service clients on the application's node or client, also of clients that are no beans. */
     List<ConsumerWorker<?>> workers() {
         return List.copyOf(workers);
     }

@@ -42,7 +42,7 @@ final class WebFluxErrors implements WebFilter, HandlerResultHandler, Ordered {
                         : null);
     }
 
-    /** Spring's handler has the order 0, so one that the application has put before it stays before this. */
+    /** Just before Spring's result handler, which has the order 0, so that earlier handlers keep their precedence. */
     @Override
     public int getOrder() {
         return -1;

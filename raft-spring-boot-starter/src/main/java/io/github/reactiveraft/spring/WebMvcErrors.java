@@ -62,14 +62,14 @@ final class WebMvcErrors implements ResponseBodyAdvice<Object>, HandlerIntercept
                 : body;
     }
 
-    /** The resolver is the first, and handles only the timeout, by giving the others another exception. */
+    /** Adds a first resolver, which gives the others an {@link IncompleteTimeoutException} for Spring's timeout. */
     @Override
     public void extendHandlerExceptionResolvers(List<HandlerExceptionResolver> resolvers) {
         HandlerExceptionResolverComposite all = new HandlerExceptionResolverComposite();
         all.setExceptionResolvers(resolvers);
         resolvers.add(0, (request, response, handler, failure) -> {
             Object attribute = request.getAttribute(KeyedRequest.NAME);
-            // A handler may write the response itself, so the header cannot wait for the status.
+            // Assume an error and set the header now, because an exception handler may write the response itself.
             WholeRequest.writeHeader(attribute, 400, response::setHeader);
             if (failure.getClass() == AsyncRequestTimeoutException.class
                     && !response.isCommitted()
@@ -87,14 +87,14 @@ final class WebMvcErrors implements ResponseBodyAdvice<Object>, HandlerIntercept
         registry.addInterceptor(this);
     }
 
-    /** It is called again for the error page, before which the container may have dropped all headers. */
+    /** Writes the header again for the error page, before which the container may have dropped all headers. */
     @Override
     public boolean preHandle(HttpServletRequest request, HttpServletResponse response, Object handler) {
         writeHeader(request, response);
         return true;
     }
 
-    /** This is for a controller that only sets a status. */
+    /** Writes the header for a controller that only sets an error status, without a body or an exception. */
     @Override
     public void afterCompletion(
             HttpServletRequest request, HttpServletResponse response, Object handler, @Nullable Exception failure) {

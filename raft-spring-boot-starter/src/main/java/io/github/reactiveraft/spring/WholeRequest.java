@@ -14,8 +14,8 @@ import org.springframework.objenesis.SpringObjenesis;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * What an error says about the other commands of its request, whoever has made that error. It only adds to an answer.
- * Each method takes the attribute {@link KeyedRequest#NAME}, which a request lacks if it has reached no controller.
+ * Adds a header and a field to an error response, whoever has made it, if commands of the request may have run. The
+ * {@code request} parameters are the attribute {@link KeyedRequest#NAME}, which is null if no controller was reached.
  */
 final class WholeRequest {
 
@@ -25,7 +25,10 @@ final class WholeRequest {
 
     private WholeRequest() {}
 
-    /** Commands that belong to no known request count only for errors of the server, which callers tend to repeat. */
+    /**
+     * Whether an error response must say that commands of its request may have run. Commands that cannot be traced to a
+     * request count only for a status of 500 or more, because callers tend to repeat such requests.
+     */
     static boolean mayHaveChanged(@Nullable Object request, int status) {
         return request instanceof KeyedRequest keyed
                 && status >= 400
@@ -39,14 +42,14 @@ final class WholeRequest {
     }
 
     /**
-     * Adds the field to a copy, because an application may answer many requests with one object, also of a subclass.
+     * Returns a copy of the problem, of the same class, with {@link #FIELD}. The application may reuse the original.
      */
     static ProblemDetail withField(ProblemDetail problem) {
         List<Field> fields = new ArrayList<>();
         ReflectionUtils.doWithFields(
                 problem.getClass(), fields::add, field -> !Modifier.isStatic(field.getModifiers()));
         if (!fields.stream().allMatch(Field::trySetAccessible)) {
-            // Its module does not open it, so the answer has only the header.
+            // The module of the problem's class forbids copying its fields, so the response gets only the header.
             return problem;
         }
         ProblemDetail whole = WITHOUT_CONSTRUCTOR.newInstance(problem.getClass());

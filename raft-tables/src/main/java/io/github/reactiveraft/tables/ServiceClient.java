@@ -124,7 +124,7 @@ public final class ServiceClient {
         return SharedSchedulers.timers();
     }
 
-    // The workers depend on DurableConsumer, so it reaches them through these two.
+    // DurableConsumer calls the workers' code through these two methods, because that code depends on DurableConsumer.
     static <T> Mono<T> inEffect(Callable<? extends @Nullable T> call) {
         return EffectAttempt.<T>blocking(call);
     }

@@ -30,12 +30,10 @@ final class ClusterRun {
 
     private static final Logger LOG = LoggerFactory.getLogger(ClusterRun.class);
 
-    /** The heartbeats of a longer wait would take minutes of real time, so a StepVerifier skips idle time in it. */
+    /** A StepVerifier skips idle time in waits longer than this, whose heartbeats would take minutes of real time. */
     private static final Duration LONGEST_SIMULATED = Duration.ofDays(1);
 
-    /**
-     * Such a wait begins with this much in which the timeouts of nodes and clients end, and faults have their effect.
-     */
+    /** How much of a long wait is simulated before any skip, so that timeouts end and faults have their effect. */
     private static final Duration SIMULATED_FIRST = Duration.ofMinutes(3);
 
     /**
@@ -51,7 +49,7 @@ final class ClusterRun {
     private final Thread owner = Thread.currentThread();
     private final AtomicLong moveCount = new AtomicLong();
 
-    /** When each subscription to a Mono of the cluster began, until it ends; which may be on any thread. */
+    /** The start time of each open subscription to a Mono of the cluster. A subscription may end on any thread. */
     private final Map<Object, Duration> openCalls = new ConcurrentHashMap<>();
 
     private long callCount;
@@ -109,7 +107,7 @@ final class ClusterRun {
         simulate(Duration.ZERO);
     }
 
-    /** For a long wait of a StepVerifier. */
+    /** Begins to skip idle time for a long wait of a StepVerifier. */
     TimeSkip newSkip() {
         return new TimeSkip(this, new IdleTime(cluster, SIMULATED_FIRST));
     }
@@ -126,7 +124,7 @@ final class ClusterRun {
         openCalls.remove(subscription);
     }
 
-    /** Whether a call may only be waiting for a message or a retry, for which skipped time does not count. */
+    /** Whether an open call is so young that it may be waiting for a message or a retry, which no skip brings. */
     boolean hasRecentCall() {
         Duration since = elapsed().minus(LONGEST_CALL);
         return openCalls.values().stream().anyMatch(begun -> begun.compareTo(since) > 0);

@@ -42,7 +42,7 @@ final class MachineFaults {
         return end;
     }
 
-    /** Whether any fault so far could have kept it from applying what the others have applied. */
+    /** Whether any fault so far could have kept this machine from applying what the others have applied. */
     boolean mayHaveFallenBehind() {
         return mayHaveFallenBehind;
     }

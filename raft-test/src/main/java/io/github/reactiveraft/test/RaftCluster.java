@@ -235,7 +235,7 @@ public final class RaftCluster<C, Q, R> extends ClusterFaults implements AutoClo
         return cluster.isLeader(cluster.number(machine.id()));
     }
 
-    /** A node that a fault may have left behind delivers what it catches up on, which the test may want to see. */
+    /** The index after which a node's watch begins: 0 if the node may be behind, so that its catch-up shows. */
     private long watchStart(ClusterNode<C, Q, R> node) {
         return machines.get(nodes.indexOf(node)).mayHaveFallenBehind() ? 0 : cluster.lastCommandIndex();
     }

@@ -299,7 +299,7 @@ public abstract class SimulatedCluster {
         }
     }
 
-    /** Only after the test, which may count the instances of its state machine or their calls. */
+    /** Logs a wrong snapshot. Call it only after the test, which may count its state machine's instances or calls. */
     void warnOfWrongSnapshot() {
         if (!checksSnapshots) {
             cluster.findWrongSnapshot(false)

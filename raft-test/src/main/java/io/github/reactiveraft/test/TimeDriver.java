@@ -60,7 +60,7 @@ final class TimeDriver {
 
     private @Nullable AssertionError lastLimitFailure;
 
-    /** Later commands were missed by a subscription that the limit has ended. */
+    /** The command count when the time limit first ended a watch, or -1 if that watch had delivered nothing. */
     private long servedCommandCount = Long.MAX_VALUE;
 
     private int vainCount;
@@ -175,8 +175,8 @@ final class TimeDriver {
     }
 
     /**
-     * A Flux has ended for which the test does not wait. If the limit is the reason, the test may never learn of that,
-     * and take the silence for an absence of changes.
+     * Notes the end of a Flux for which the test does not wait. If the time limit has ended it, the test might never
+     * learn of that, and take the silence for an absence of changes.
      */
     void onStopped(AssertionError reason, boolean hasDelivered) {
         if (!reason.equals(lastLimitFailure)) {
@@ -190,7 +190,7 @@ final class TimeDriver {
         }
     }
 
-    /** Throws if such a Flux has delivered nothing, or if there were commands after its end. */
+    /** Throws if the time limit has ended an unawaited Flux that had delivered nothing, or before further commands. */
     void requireAllServed() {
         if (run.commandCount() > servedCommandCount) {
             throw run.failure(UNSERVED);

@@ -8,7 +8,7 @@ import java.util.List;
 /** One long wait in one cluster: what it may skip, and whether it will end in a bearable real time. */
 final class TimeSkip {
 
-    /** The log time is kept in nanoseconds, which end in the year 2262. */
+    /** The most virtual time of a cluster. The log time is kept in nanoseconds, which end in the year 2262. */
     private static final Duration LATEST_END = Duration.ofDays(200 * 365);
 
     /** A wait up to this long is never refused, however much it has to simulate. */
@@ -17,7 +17,7 @@ final class TimeSkip {
     /** The pace of a wait is measured over this many tasks, which take a few seconds. */
     private static final long SAMPLE_TASK_COUNT = 500_000;
 
-    /** About as many as the heartbeats of two days. */
+    /** The most tasks that a long wait may need; about as many as the heartbeats of two days. */
     private static final long MAX_TASK_COUNT = 20_000_000;
 
     private final ClusterRun run;

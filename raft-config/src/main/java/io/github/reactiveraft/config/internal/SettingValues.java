@@ -122,7 +122,7 @@ public final class SettingValues {
 
     public Duration duration(Setting setting) {
         return parsed(setting, text -> {
-            // Elsewhere, a 0 without a unit may be meant as "no limit", so it is refused.
+            // Only the probation may be 0 without a unit. For other settings, a bare 0 could be meant as "no limit".
             boolean isOff = setting == Setting.PROBATION && text.strip().equals("0");
             Duration duration = isOff ? Duration.ZERO : ValueParser.duration(text);
             if (duration.isNegative() || duration.compareTo(LONGEST) > 0) {

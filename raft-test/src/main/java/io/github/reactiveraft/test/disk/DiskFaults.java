@@ -61,7 +61,7 @@ final class DiskFaults {
         onWrite = listener;
     }
 
-    /** A write that begins with a sector of zeros allocates a file, which would make a disk's throughput erratic. */
+    /** Tells the listener of a write, unless it begins with zeros: allocations would make the throughput erratic. */
     void onWriting(ByteBuffer source) {
         int length = Math.min(source.remaining(), CrashDisk.SECTOR_BYTES);
         if (!source.slice(source.position(), length).equals(ZEROS.slice(0, length))) {

@@ -212,7 +212,7 @@ final class Inode {
         return before == null ? now : Arrays.copyOf(before, now.length);
     }
 
-    /** Replaces the bad sectors that it covers. It fails if it would have to read a part of one. */
+    /** Writes, and repairs the bad sectors that the write covers whole. It fails if it covers only a part of one. */
     void write(long position, ByteBuffer source) throws IOException {
         NavigableSet<Long> bad = badSectorsIn(position, source.remaining());
         if (!bad.isEmpty()) {

@@ -37,7 +37,7 @@ final class ComparisonPoint {
     private @Nullable Seen seen;
 
     /**
-     * Who put something out.
+     * The replica that has produced an output.
      *
      * @param restoredUpTo up to which index its state came from a snapshot, 0 for none
      * @param startedAfter the index of the last command that any replica had applied when this one was started
@@ -81,7 +81,7 @@ final class ComparisonPoint {
         this.command = repeated.command;
     }
 
-    /** The same command, as the next entry after another one. */
+    /** A point that repeats this point's command as the entry after the given point. */
     ComparisonPoint repeatedAfter(ComparisonPoint last) {
         return new ComparisonPoint(last, this);
     }

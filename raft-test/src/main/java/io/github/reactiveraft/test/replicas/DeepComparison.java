@@ -71,7 +71,7 @@ final class DeepComparison {
         }
         if (left instanceof Collection<?> one && right instanceof Collection<?> other) {
             Difference found = lists(path, List.copyOf(nullsShown(one)), List.copyOf(nullsShown(other)));
-            // Any other collection may be a view of a hash set.
+            // Only these collections have an order that counts. Any other one may be a view of a hash set.
             boolean hasOrder = one instanceof List || one instanceof Queue || isOrdered(one);
             return found != null && found.isOrder() && !hasOrder ? null : found;
         }

@@ -25,7 +25,7 @@ public record Difference(String path, String left, String right, boolean isOrder
         return between(left, right, Set.of());
     }
 
-    /** The same, apart from what is at or below these paths. */
+    /** Like {@link #between(Object, Object)}, but ignores what is at or below these paths. */
     static Optional<Difference> between(@Nullable Object left, @Nullable Object right, Set<String> ignored) {
         return Optional.ofNullable(new DeepComparison(ignored).compare("", left, right));
     }

@@ -54,7 +54,7 @@ public final class Mistake {
         return Sources.of(machine).told(machine);
     }
 
-    /** State machines that were started later agree with each other, and not with an earlier one. */
+    /** The advice if state machines that were started later agree with each other, but not with an earlier one. */
     static String changedHandler(String where) {
         return LIKELY + "a changed handler. The release that was started later, " + where + ", does something else for"
                 + " the same commands, so its replay would change the past. Keep the former code, and put the change"
@@ -136,7 +136,7 @@ public final class Mistake {
                 + ". Clear the whole state before you read the snapshot.";
     }
 
-    /** A state machine that has restored an earlier snapshot of its own differs from one that never went further. */
+    /** The advice if a state machine still shows later commands after it has restored an earlier snapshot. */
     static String keptOrForgotten(Class<?> machine, Optional<Difference> part) {
         return LIKELY + "restore() does not replace "
                 + field(part, "at the snapshot", "after later commands and a restore of that snapshot")

@@ -70,7 +70,7 @@ public final class ReplicaComparison<C, Q, R> {
     private boolean beginsEmpty = true;
     private boolean hasFiles;
 
-    /** Such a machine may have a store outside, which a test that has not asked for it does not expect to change. */
+    /** Whether a state machine is blocking. It may have an outside store, so snapshots are checked only on request. */
     private boolean blocks;
 
     /** For state machines without files. */
@@ -101,7 +101,7 @@ public final class ReplicaComparison<C, Q, R> {
         return join(name, machine, new CodeClock() {});
     }
 
-    /** The same for a replica whose code takes time. */
+    /** Like {@link #join(String, StateMachine)}, for a replica whose code takes time. */
     public ComparedMachine<C, Q, R> join(String name, StateMachine<C, Q, R> machine, CodeClock clock) {
         ComparedMachine<C, Q, R> joining = new ComparedMachine<>(this, name, machine, points.get(0), clock);
         standing.add(joining);

@@ -84,13 +84,13 @@ final class SnapshotCheck<C, Q, R> {
         } catch (WrongSnapshot wrong) {
             return Optional.of("The snapshots are wrong: " + wrong.getMessage());
         } catch (SnapshotCopier.Failure failure) {
-            // A state machine for a test need not have snapshots.
+            // A failure counts only if the test has asked for the check, as its machine need not have snapshots.
             return isStrict ? Optional.of("The snapshots are wrong: " + failure.getMessage()) : Optional.empty();
         } catch (RuntimeException | Error thrown) {
             if (isStrict) {
                 throw thrown;
             }
-            // The test has not asked for these calls, so it need not be ready for them.
+            // The exception is ignored, because the test has not asked for these calls, and need not be ready for them.
             return Optional.empty();
         }
     }

@@ -61,7 +61,7 @@ final class SnapshotCopier {
                 "snapshot()", Mono.defer(() -> Chunks.join(Flux.from(snapshot))).map(Bytes::copyOf), timeout);
     }
 
-    /** A node cuts a snapshot anywhere, so this cuts it within its first number, and in the middle. */
+    /** Cuts a snapshot within its first number and in the middle, because a node may cut it anywhere. */
     static List<ByteBuffer> unevenChunks(Bytes state) {
         int[] cuts = IntStream.of(0, 3, state.length() / 2 | 1, state.length())
                 .filter(cut -> cut <= state.length())

@@ -31,7 +31,7 @@ final class CodeTimer implements CodeClock {
         spend(times.snapshots);
     }
 
-    /** Outside the pool, a handler is part of an {@code apply} or a {@code query}, or is tried by the test kit. */
+    /** Spends a handler's time only in the pool. Elsewhere, it runs within an apply, a query or a test kit's trial. */
     @Override
     public void beforeHandler(String name) {
         if (simulation.poolThreads().isCurrent()) {

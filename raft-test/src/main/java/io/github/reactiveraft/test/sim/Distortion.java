@@ -57,7 +57,7 @@ final class Distortion implements Tuning {
             case WORKER_EVENT_BYTES -> new Sane(256, 32 * MIB);
             case LEAST_WINDOW_BYTES -> new Sane(256, 8 * 1024);
             case WAITING_PEER_REQUESTS -> new Sane(32, 100_000);
-            // Greater values would break a format or a promise of the manual.
+            // These limits never exceed their production values, which would break a format or a promise of the manual.
             case SYNC_RECORD_DELAY -> new Sane(50 * MILLI, limit.inProduction());
             case WRITES_PART_BYTES -> new Sane(100, limit.inProduction());
             case KEPT_RESULT_BYTES -> new Sane(4_096, limit.inProduction());

@@ -19,13 +19,13 @@ public final class IdleTime {
     private final SimMachines cluster;
     private final Simulation simulation;
 
-    /** After a change, followers and their watchers have heard of it within this time. */
+    /** How long the cluster must be quiet before a skip, so that followers and watchers know of the last change. */
     private final long quietNanos;
 
-    /** A group that has no leader, an overdue wake-up or a replica behind for this long has a lasting fault. */
+    /** How long a missing leader, a due wake-up or a lagging replica prevents a skip, if the fault lasts. */
     private final long timeoutNanos;
 
-    /** By then, the nodes have noticed a fault that the test has just caused. */
+    /** Nothing is skipped before this time, so that the nodes can notice a fault that the test has just caused. */
     private final long settledAt;
 
     private long seenCount;
@@ -77,7 +77,7 @@ public final class IdleTime {
     public void skip(Duration duration) {
         simulation.requireOwner();
         simulation.skip(duration.toNanos());
-        // A wake-up may be near now, and gets its time again.
+        // A skip counts as a change, so that a wake-up which is near now is simulated before the next skip.
         changedAt = simulation.nanos();
     }
 }

@@ -74,7 +74,7 @@ final class ObservedFileMachine<C, Q, R> extends ObservedBlockingMachine<C, Q, R
         return store.takeWishForCheckpoint();
     }
 
-    /** A packed checkpoint has only the present state. The threads of a real store would not obey the simulation. */
+    /** Does nothing if checkpoints are packed: they have no removed data, and the store's threads are not simulated. */
     @Override
     public Mono<Void> eraseRemoved() {
         return packed == null ? store.eraseRemoved() : Mono.empty();

@@ -44,7 +44,7 @@ final class PoolThreads {
         }
     }
 
-    /** @param pauses for subscribers that retry without a pause */
+    /** @param pauses gives the scheduler that delays subscribers which retry without a pause of their own */
     PoolThreads(Supplier<Scheduler> pauses) {
         this.pauses = pauses;
     }
@@ -55,7 +55,7 @@ final class PoolThreads {
         return task != null && Thread.currentThread().equals(task.thread);
     }
 
-    /** On the thread that {@link #isCurrent}: returns when the simulation resumes its task. */
+    /** Suspends the current task for this virtual time. Call it only on the thread that {@link #isCurrent}. */
     void await(long nanos) {
         Task task = Objects.requireNonNull(current);
         if (!task.isAbandoned) {
@@ -68,7 +68,7 @@ final class PoolThreads {
         }
     }
 
-    /** Lets the waiting tasks of dead processes end, or all of them. */
+    /** Ends the waiting tasks whose scopes match, such as those of dead processes. */
     void abandon(Predicate<TaskScope> hasEnded) {
         for (Task task : List.copyOf(begun)) {
             if (current == null && hasEnded.test(task.scope)) {
@@ -94,7 +94,7 @@ final class PoolThreads {
             this.action = action;
         }
 
-        /** Runs it until it ends or waits. Returns for how many nanoseconds it waits, or 0 if it has ended. */
+        /** Runs the task until it ends or waits. Returns for how many nanoseconds it waits, or 0 if it has ended. */
         long proceed() {
             current = this;
             waitNanos = 0;
@@ -117,7 +117,7 @@ final class PoolThreads {
             return waitNanos;
         }
 
-        /** A task that waits for another thread would wait for ever, because no other one runs. */
+        /** Waits until the task ends or spends time. Throws if it waits for another thread, as none can run. */
         private void awaitTurn() {
             try {
                 int blockedSeconds = 0;

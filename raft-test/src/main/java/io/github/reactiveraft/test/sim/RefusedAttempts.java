@@ -12,11 +12,11 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that "nothing was done" is true: no entry that a leader had appended with a ticket when an attempt with that
- * ticket was refused is ever executed. A retry with the same ticket would hide such a mistake from the caller.
+ * Checks that a refusal which says "nothing was done" is true: no entry with the same ticket that was appended before
+ * the refusal is ever executed. A retry with that ticket would hide such a mistake from the caller.
  */
 final class RefusedAttempts {
-    /** Lower numbers are of clusters without an id, and are not unique among the groups of a simulation. */
+    /** The lowest session that is checked. Lower ones are of clusters without an id, and may repeat across groups. */
     private static final long FIRST_UNIQUE_SESSION = 1L << 52;
 
     private final Consumer<Throwable> failures;

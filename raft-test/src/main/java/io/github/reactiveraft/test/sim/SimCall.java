@@ -44,7 +44,7 @@ abstract class SimCall {
         return false;
     }
 
-    /** Whether its answer may. */
+    /** Whether the reply may overtake data. */
     boolean isControl(Reply reply) {
         return false;
     }

@@ -79,7 +79,7 @@ final class SimClientLinks implements ClusterBinding.Nodes {
             return ClientGateway::watch;
         }
         long fromIndex = watchStart.getAsLong() + 1;
-        // The member may have started from a snapshot that ends with later entries, which are no commands.
+        // If the member has started from a later snapshot, watch from now: the entries in between are no commands.
         return gateway -> gateway.watch(fromIndex)
                 .switchOnFirst((first, changes) ->
                         first.getThrowable() instanceof RaftException.Compacted ? gateway.watch() : changes);
@@ -204,7 +204,7 @@ final class SimClientLinks implements ClusterBinding.Nodes {
         return members.get(turn);
     }
 
-    /** For a call that is not repeated. A real client would not have a connection to a member that is down. */
+    /** Chooses a running member for a call that is not repeated, as a real client has no connection to a dead one. */
     NodeId chooseRunning() {
         NodeId chosen = choose();
         return network.server(chosen) != null

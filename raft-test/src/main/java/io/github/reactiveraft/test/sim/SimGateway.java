@@ -52,7 +52,7 @@ import reactor.util.function.Tuples;
  */
 final class SimGateway implements ClientGateway, MemberReport.Source {
 
-    /** A question without an answer is given up after this time, and a command if it is no longer under way. */
+    /** An unanswered question is given up after this time; a command only if it is no longer under way. */
     private static final Duration SILENCE = Duration.ofSeconds(3);
 
     /** How long a command waits at most for an earlier watch to reach its member, which may be down. */
@@ -62,7 +62,7 @@ final class SimGateway implements ClientGateway, MemberReport.Source {
     private final ClusterPin pin;
     private final Scheduler world;
 
-    /** The watches from now on that have not reached a member yet. */
+    /** The watches without a start index that have not reached a member yet. */
     private final List<Mono<Void>> watchesUnderWay = new ArrayList<>();
 
     private int readCount;
@@ -113,7 +113,7 @@ final class SimGateway implements ClientGateway, MemberReport.Source {
         }));
     }
 
-    /** On a real connection, a command cannot overtake a watch. Simulated packets could. */
+    /** Holds a command back until earlier watches have arrived, as it cannot overtake them on a real connection. */
     private Mono<Bytes> afterWatches(Mono<Bytes> command) {
         return Mono.defer(() -> watchesUnderWay.isEmpty()
                 ? command
@@ -123,7 +123,7 @@ final class SimGateway implements ClientGateway, MemberReport.Source {
                         .then(command));
     }
 
-    /** Asks for commands to be executed. Their index travels with the answer. */
+    /** Sends commands, and notes the acknowledged index that comes with their answer. */
     private <T> Mono<T> execute(String what, Bytes payload, Function<ClientGateway, Mono<T>> asking) {
         long before = pin.acknowledgedIndex();
         AtomicLong index = new AtomicLong();
@@ -152,8 +152,9 @@ final class SimGateway implements ClientGateway, MemberReport.Source {
     }
 
     /**
-     * A node takes batches on a path of their own. So a request joins a batch that is on its way, and otherwise every
-     * other request starts one. Null if it goes alone. On a narrow link none joins, because it would travel for free.
+     * The batch for a request; null if it goes alone. A node has separate code for batches, so both ways are used: a
+     * request joins the last batch if that is still open, and otherwise every second request starts one. On a narrow
+     * link no request joins, because its bytes would take no bandwidth.
      */
     private @Nullable SimBatch batchFor(
             @Nullable SimBatch last,
@@ -226,7 +227,7 @@ final class SimGateway implements ClientGateway, MemberReport.Source {
 
     @Override
     public Mono<List<MemberReport>> reports(@Nullable NodeId through) {
-        // The member that is asked waits for the others for as long as a call may usually take.
+        // The timeout is doubled, because the member that is asked may itself wait a whole timeout for the others.
         return ask("report", through, within(SILENCE.multipliedBy(2)), gateway -> MemberReport.from(gateway, null))
                 .onErrorMap(RaftException.class, SimGateway::ofQuestion);
     }
@@ -312,12 +313,12 @@ final class SimGateway implements ClientGateway, MemberReport.Source {
         return ask(what, null, within(SILENCE), asking);
     }
 
-    /** A real client does not send a command again while its connection lives, however long the answer takes. */
+    /** Sends a command and waits while it is under way, as a real client does while its connection lives. */
     private <T> Mono<T> command(String what, Bytes payload, Function<ClientGateway, Mono<T>> asking) {
         return ask(what, null, (node, question) -> patiently(node, question.carrying(payload)), asking);
     }
 
-    /** On a narrow link, a query or its answer may rightly take longer than a question without an answer. */
+    /** Sends a query. On a narrow link, it waits while the call is under way, which may rightly exceed the timeout. */
     private <T> Mono<T> read(String what, Bytes query, Function<ClientGateway, Mono<T>> asking) {
         Calling<T> calling = (node, question) -> links.isNarrow()
                 ? patiently(node, question.carrying(query))

@@ -19,7 +19,7 @@ public final class SimLink {
     private static final long SHORTEST_LATENCY = TimeUnit.MICROSECONDS.toNanos(100);
     private static final long LONGEST_LATENCY = TimeUnit.MILLISECONDS.toNanos(1);
 
-    /** What a socket has taken already, and sends before any later message. */
+    /** The bytes that a socket has taken already, which no later message can overtake. */
     private static final long SOCKET_BYTES = 32 * 1024;
 
     private final Simulation simulation;

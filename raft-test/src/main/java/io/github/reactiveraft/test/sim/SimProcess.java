@@ -170,7 +170,7 @@ public final class SimProcess {
         filesBusyUntil = simulation.nanos();
     }
 
-    /** A write of the log is about to be scheduled, and so can wait for its own bytes. */
+    /** Charges the disk for a write of the log before it is scheduled, so that the write waits for its own bytes. */
     void beforeWrite(long byteCount) {
         if (fileBytesPerSecond > 0) {
             occupyFiles(byteCount);
@@ -178,9 +178,7 @@ public final class SimProcess {
         }
     }
 
-    /**
-     * The size of other writes is known only when they run, which is at the end of their time. So the next one pays.
-     */
+    /** Charges the disk for bytes that were not charged before their write. So they delay only the next operation. */
     void onWritten(long byteCount) {
         long prepaid = Math.min(prepaidBytes, byteCount);
         prepaidBytes -= prepaid;
@@ -280,7 +278,7 @@ public final class SimProcess {
             return loop.pool(Integer.MAX_VALUE, true).orElse(fallback);
         }
 
-        /** Its tasks call the test kit's checks and callers' code, which expect the simulation's own thread. */
+        /** A pool without real threads, as its tasks run code that expects the simulation's own thread. */
         @Override
         public Executor newPool(int threadCount, Executor fallback) {
             return state.pool(threadCount, false).orElse(fallback);

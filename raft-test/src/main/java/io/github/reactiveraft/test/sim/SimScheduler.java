@@ -95,7 +95,7 @@ final class SimScheduler implements SkippingScheduler, Tuning, RefusalListener {
         return simulation.pollScheduler();
     }
 
-    /** A pool on the same host. Like a sibling, it takes no new queue number. */
+    /** A pool on the same host. It shares this scheduler's queue number, so the order of other schedulers stays. */
     SimPool pool(int threadCount, boolean hasRealThreads) {
         return new SimPool(simulation, host, queue, threadCount, hasRealThreads);
     }
@@ -238,7 +238,7 @@ final class SimScheduler implements SkippingScheduler, Tuning, RefusalListener {
 
         Disposable startAt(long due) {
             simulation.schedule(queue, due, scope, () -> {
-                // A skip may have moved this run forward.
+                // The period counts from now and not from the due time, as a skip may have moved this run forward.
                 startAt(simulation.nanos() + period);
                 arrive(new QueuedTask(scope, task));
             });

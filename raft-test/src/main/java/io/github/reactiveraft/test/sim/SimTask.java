@@ -26,7 +26,7 @@ final class SimTask implements Disposable, Comparable<SimTask> {
         return at;
     }
 
-    /** Only while it is in no queue. */
+    /** Changes when the task runs. Call it only while the task is in no queue, because queues are sorted by this. */
     void moveTo(long newAt, long newTie) {
         at = newAt;
         tie = newTie;

@@ -111,7 +111,7 @@ public final class Simulation {
         return scheduler();
     }
 
-    /** Made at its first use, because each scheduler changes the order among later ones. */
+    /** The scheduler for polls. It is made at its first use, as a new scheduler changes the order of later ones. */
     Scheduler pollScheduler() {
         if (polls == null) {
             polls = scheduler();
@@ -305,7 +305,7 @@ public final class Simulation {
         if (threadCount < 1) {
             throw new IllegalArgumentException("A pool takes 1 or more threads, but should have " + threadCount);
         }
-        // Like the test's own delays, its waits count the time that is skipped.
+        // The pool counts as a test scheduler, so skipped time counts for its waits.
         testQueues.add(queueCount);
         return Schedulers.fromExecutor(new SimPool(this, SchedulerHost.of(world), newQueue(), threadCount, true));
     }
@@ -430,7 +430,7 @@ public final class Simulation {
         return task;
     }
 
-    /** All tasks of a queue share it at one instant, which leaves the sequence to order them: first in, first out. */
+    /** Orders the queues at one instant. It is equal for all tasks of a queue, which so stay first in, first out. */
     private long tie(int queueId, long due) {
         return Fingerprint.combine(Fingerprint.combine(seed, queueId), due);
     }

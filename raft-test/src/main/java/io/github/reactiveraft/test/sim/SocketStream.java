@@ -38,7 +38,7 @@ final class SocketStream {
         link.carry(new Segment(arrival), byteCount, latency);
     }
 
-    /** An acknowledgement is simulated only if it has to wait. */
+    /** Delivers a segment, or stalls it if the way back has been cut for a while. Only then is an ACK simulated. */
     private void onArrival(Runnable arrival) {
         if (stallsAt == NEVER && (!back.isPassable() || back.isClogged())) {
             stallsAt = simulation.nanos() + RETRANSMISSION;

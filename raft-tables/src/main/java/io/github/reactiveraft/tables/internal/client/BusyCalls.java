@@ -66,7 +66,7 @@ final class BusyCalls {
                 .onErrorResume(BusyException.class, timedOut -> attempt);
     }
 
-    /** Only a busy answer is in the log, and uses up the command's ticket. After an overload, the ticket is kept. */
+    /** Repeats an attempt. It keeps its ticket after an overload; only a busy answer is logged and uses a ticket up. */
     private static Mono<ServiceMessage> withOneTicket(Retries retries, Mono<ServiceMessage> attempt) {
         RetryScope scope = new RetryScope();
         return retries.work(

@@ -39,7 +39,7 @@ public final class Calls {
     /** Ends the id of each delivery, because two shards may give an event the same time, index and number. */
     final String deliverySuffix;
 
-    /** Null unless keys hold across several shards. */
+    /** Records to which shard each command with a key goes. Null unless keys hold across several shards. */
     final @Nullable KeyTargets targets;
 
     final RunningEffects runningEffects;
@@ -64,7 +64,7 @@ public final class Calls {
         this.busy = new BusyCalls(timers);
     }
 
-    /** For each group of a service, in their order. */
+    /** Creates one instance for each shard of a service, in the order of their groups. */
     public static List<Calls> ofShards(
             List<RaftClient<ServiceMessage, ServiceMessage, ServiceMessage>> groups,
             Scheduler timers,

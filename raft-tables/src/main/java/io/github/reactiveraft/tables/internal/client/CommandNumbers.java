@@ -47,7 +47,7 @@ public final class CommandNumbers {
     }
 
     /**
-     * An id that depends only on a request's key and on a purpose. It has the version 8, for ids of one's own making.
+     * A UUID that depends only on a request's key, a name and a purpose. It has version 8, which is for custom UUIDs.
      *
      * @param name empty, or from {@link #nested}
      */

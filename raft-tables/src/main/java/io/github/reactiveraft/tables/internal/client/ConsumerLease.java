@@ -16,19 +16,20 @@ import reactor.core.scheduler.Scheduler;
 import reactor.util.retry.Retry;
 
 /**
- * A worker's lease. What its effects may do depends only on its age, which counts from when the last renewal that was
- * answered was sent. So no failed or slow call ends it. It is given up only when all effects have returned. Nothing
- * tells whether a cancelled effect has stopped, so after a cancellation it is left to expire. For any thread.
+ * A worker's lease on a consumer. Whether effects may begin or go on depends only on the lease's age, which is the time
+ * since the last answered renewal was sent. So a single failed or slow call does not end the lease. The worker releases
+ * it only when all effects have returned. After a cancellation, the worker lets it expire instead, because nothing
+ * tells whether a cancelled effect has stopped. For any thread.
  */
 final class ConsumerLease {
 
-    /** The time that a running effect has at least before another worker may begin. So at this age, none begins. */
+    /** The least time that an effect gets before another worker may begin. No effect begins under an older lease. */
     static final Duration GRACE = BuiltIn.LEASE.dividedBy(2);
 
-    /** At this age, effects are cancelled, because another worker may begin soon. */
+    /** When the lease is this old, its effects are cancelled, because another worker may begin soon. */
     private static final Duration TRUSTED = BuiltIn.LEASE.multipliedBy(3).dividedBy(4);
 
-    /** Of the effects that hold up a handover. */
+    /** The most effects that are reported at a time for holding up a handover. */
     private static final int REPORTED_EFFECTS = 10;
 
     final long number;
@@ -41,13 +42,13 @@ final class ConsumerLease {
 
     private final Sinks.Empty<Void> returned = Sinks.empty();
 
-    /** Lets the worker look for the next lease, although the end of this one may go on. */
+    /** Completes when the worker may look for its next lease, even if this one is still being ended. */
     private final Sinks.Empty<Void> left = Sinks.empty();
 
     private volatile long renewedAt;
     private volatile long cancelledAt;
 
-    /** Whether the cluster has said so. */
+    /** Whether the cluster has answered that the worker no longer holds this lease. */
     private volatile boolean isLost;
 
     private boolean isHeldBack;
@@ -80,7 +81,7 @@ final class ConsumerLease {
                 }));
     }
 
-    /** For a call that renews the lease, and is empty if that is lost. */
+    /** Wraps a call that renews the lease. An answer resets the lease's age, and an empty result marks it as lost. */
     <T> Mono<T> renewing(Mono<T> call) {
         return Mono.defer(() -> {
             long sentAt = now();
@@ -121,7 +122,7 @@ final class ConsumerLease {
     }
 
     /**
-     * Runs an attempt as soon as it may begin. A cancellation by the subscriber does not reach it then.
+     * Runs an attempt as soon as it may begin. Once it has begun, it goes on even if the subscriber cancels.
      *
      * @param onSuccess runs before the lease can end
      */
@@ -143,13 +144,13 @@ final class ConsumerLease {
                 .then();
     }
 
-    /** The effect gets as much time to stop as if the lease had expired. */
+    /** Fails a cancelled attempt after the length of a lease, so that its effect has time to stop before a retry. */
     private Mono<Boolean> afterCancellation() {
         return Mono.delay(BuiltIn.LEASE, timers)
                 .then(Mono.error(new TimeoutException("It was cancelled, because the cluster has answered too late")));
     }
 
-    /** A call from an earlier lease of this worker may still hang. It holds up only its own key. */
+    /** Whether an attempt may begin now. A call that still hangs from an earlier lease holds up only its own key. */
     private synchronized boolean mayBegin(EffectAttempt attempt) {
         return !hasEnded
                 && !isHeldBack
@@ -185,16 +186,16 @@ final class ConsumerLease {
     }
 
     private void stopWaiting() {
-        // It fails only if another thread has done the same.
+        // The result is ignored, because the emission fails only if the sink is complete already.
         var unused = returned.tryEmitEmpty();
     }
 
-    /** Whether it is lost, its cancelled effects have had their time to stop, and calls still hang. */
+    /** Whether this lease is lost, its cancelled effects have had their time to stop, and calls still hang. */
     synchronized boolean needsHeir() {
         return isLost && !running.isEmpty() && now() - cancelledAt >= BuiltIn.LEASE.toNanos();
     }
 
-    /** Takes over the hanging calls of a lease that an operator has ended. It then waits for them in its place. */
+    /** Takes over the hanging calls of a lease that an operator has ended, so that this lease waits for them. */
     void inheritFrom(ConsumerLease former) {
         synchronized (this) {
             inherited.addAll(former.passTo(this));
@@ -241,7 +242,7 @@ final class ConsumerLease {
                 .then(lastCall(acknowledge));
     }
 
-    /** They go on if the lease is lost, because one that an operator has ended still keeps other workers out. */
+    /** Renews the lease while effects end; even a lost lease, because a revoked one still keeps other workers out. */
     private Mono<Void> renewals(Function<Boolean, Mono<?>> acknowledge) {
         return Mono.<Object>defer(() ->
                         isLost || isYoungerThan(BuiltIn.LEASE) ? renewing(acknowledge.apply(false)) : Mono.empty())
@@ -254,7 +255,7 @@ final class ConsumerLease {
                 .onErrorComplete(RaftException.class);
     }
 
-    /** They begin after a worker that was disposed of has cancelled its effects. */
+    /** Reports the effects that hold up the handover, beginning after the grace of a cancelled worker is over. */
     private Mono<Void> reports() {
         return Mono.delay(GRACE.plus(ConsumerWorker.RENEWAL), timers)
                 .flatMapIterable(due -> running())
@@ -264,7 +265,7 @@ final class ConsumerLease {
                 .then();
     }
 
-    /** It is repeated while the lease may be valid, because otherwise the next worker repeats what is done. */
+    /** Sends the last acknowledgement. It retries while the lease may be valid, so that no effect is repeated. */
     private Mono<Void> lastCall(Function<Boolean, Mono<?>> acknowledge) {
         Mono<Void> call = Mono.defer(() -> isLost || !isYoungerThan(BuiltIn.LEASE.multipliedBy(2))
                         ? Mono.empty()
@@ -287,7 +288,7 @@ final class ConsumerLease {
     }
 
     private void leave() {
-        // It fails only if the worker has been told already.
+        // The result is ignored, because the emission fails only if the sink has ended already.
         var unused = left.tryEmitEmpty();
     }
 
@@ -295,7 +296,7 @@ final class ConsumerLease {
         List<EffectAttempt> attempts =
                 running().stream().filter(EffectAttempt::isCancellable).toList();
         if (!attempts.isEmpty()) {
-            // First, because the last cancellation may lead to the release at once.
+            // The time is noted first, because a cancellation may at once lead to lastCall, which reads it.
             cancelledAt = now();
             attempts.forEach(EffectAttempt::cancel);
         }

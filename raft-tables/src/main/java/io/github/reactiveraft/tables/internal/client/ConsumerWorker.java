@@ -45,7 +45,7 @@ public final class ConsumerWorker<E> implements Supplier<Mono<Void>> {
 
     private static final Logger LOG = LoggerFactory.getLogger(ConsumerWorker.class);
 
-    /** How long it waits for a call that only saves time. */
+    /** How long the worker waits for a call that it can do without, such as a report or the release of its lease. */
     static final Duration CALL_TIMEOUT = BuiltIn.LEASE.multipliedBy(3).dividedBy(10);
 
     static final Duration RENEWAL = BuiltIn.LEASE.dividedBy(10);
@@ -61,7 +61,7 @@ public final class ConsumerWorker<E> implements Supplier<Mono<Void>> {
             BuiltIn.Failed.HOLDS_UP_HANDOVER + " of its consumer waits until this effect returns, or its process ends";
     private static final Duration LONGEST_GRACE = Duration.ofDays(365);
 
-    /** As many as in a claim, whose answer has fitted the limits of the cluster. */
+    /** The events in a first page. A claim returns as many, so this number is known to fit the cluster's limits. */
     static final int PAGE_EVENTS = 100;
 
     /** The most events that parallel deliveries fetch at a time. It falls if the cluster cannot send so many. */
@@ -75,7 +75,7 @@ public final class ConsumerWorker<E> implements Supplier<Mono<Void>> {
     private final Function<Delivery<E>, ? extends Publisher<?>> effect;
     private final AtomicLong keyCount = new AtomicLong();
 
-    /** The ids of the deliveries whose effects are running, under any of its leases. */
+    /** The ids of the deliveries whose effects are running, under any of this worker's leases. */
     final Set<String> unreturned = ConcurrentHashMap.newKeySet();
 
     // The steps of a stop, in their order.
@@ -122,8 +122,8 @@ public final class ConsumerWorker<E> implements Supplier<Mono<Void>> {
     }
 
     /**
-     * For one subscription. Its cancellation does not reach the work, which has to end in order: even a claim that is
-     * under way may get a lease.
+     * Runs the worker; subscribe only once. A cancellation begins an orderly stop and does not cancel the work itself,
+     * because even a claim that is under way may get a lease, which must then be released.
      */
     public Mono<Void> run() {
         return Mono.create(sink -> {
@@ -147,12 +147,12 @@ public final class ConsumerWorker<E> implements Supplier<Mono<Void>> {
         });
     }
 
-    /** Whether it uses the same node or client, through whichever {@code ServiceClient}. */
+    /** Whether this worker uses the same node or client as the given calls, through whichever {@code ServiceClient}. */
     boolean worksThrough(Calls other) {
         return calls.raft.equals(other.raft);
     }
 
-    /** Begins to stop at once. The result completes when it has handed over, or soon after the grace. */
+    /** Begins to stop at once. The result completes when the worker has handed over, or soon after the grace. */
     public Mono<Void> stop(Duration grace) {
         isStopping = true;
         signal(stopping);
@@ -167,13 +167,16 @@ public final class ConsumerWorker<E> implements Supplier<Mono<Void>> {
         return awaited.asMono();
     }
 
-    /** The application may now close what its effects use, so one that catches its errors only seems to succeed. */
+    /**
+     * Stops, and counts no further effect as done: the application may close what effects use, and errors may then be
+     * caught and pass for success.
+     */
     private void abandon() {
         mayAcknowledge = false;
         var unused = stop(ConsumerLease.GRACE);
     }
 
-    /** The last step before its client closes. A stop that has begun goes on as it is. */
+    /** Stops the worker before its client closes, and waits for the handover. A stop that has begun is not changed. */
     @Override
     public Mono<Void> get() {
         if (!isStopping) {
@@ -182,7 +185,7 @@ public final class ConsumerWorker<E> implements Supplier<Mono<Void>> {
         return awaitHandOver();
     }
 
-    /** Empty unless it is stopping. */
+    /** Completes when a stopping worker has handed over or run out of time; at once if the worker is not stopping. */
     Mono<Void> awaitHandOver() {
         return isStopping ? awaited.asMono() : Mono.empty();
     }
@@ -199,14 +202,14 @@ public final class ConsumerWorker<E> implements Supplier<Mono<Void>> {
         return stopping.asMono();
     }
 
-    /** Completes when the effects of a lease that ends now have had their time. */
+    /** Completes when the grace is over for the effects of a lease that ends now. */
     Mono<Void> overdue() {
         return isStopping
                 ? overdue.asMono()
                 : Mono.delay(ConsumerLease.GRACE, calls.timers).then();
     }
 
-    /** The worker has finished when all such parts have. The result is for one subscription, which must follow. */
+    /** Keeps the worker from counting as finished until this part has ended. Subscribe to the result exactly once. */
     Mono<Void> track(Mono<Void> part) {
         partCount.incrementAndGet();
         return part.doOnTerminate(() -> {
@@ -217,7 +220,7 @@ public final class ConsumerWorker<E> implements Supplier<Mono<Void>> {
     }
 
     private static void signal(Sinks.Empty<Void> sink) {
-        // It fails only if it was signalled before.
+        // The result is ignored, because the emission fails only if the sink is complete already.
         var unused = sink.tryEmitEmpty();
     }
 
@@ -255,23 +258,23 @@ public final class ConsumerWorker<E> implements Supplier<Mono<Void>> {
         LOG.atLevel(isNews ? Level.WARN : Level.DEBUG).log("consumer={} will try again: {}", consumer.name(), text);
     }
 
-    /** A stop ends it. */
+    /** Waits for the duration, or until the worker begins to stop. */
     Mono<Void> pause(Duration duration) {
         return Mono.firstWithSignal(
                 stopping(), Mono.delay(duration, calls.timers).then());
     }
 
-    /** For the commands that take, renew and release its lease. */
+    /** Submits a command that takes, renews or releases the lease, apart from the client's other commands. */
     <R> Mono<R> submitOwn(Command<R> command) {
         return calls.submit(command).contextWrite(OwnSession::mark);
     }
 
-    /** For the queries without which it cannot work. */
+    /** Runs a query that the worker depends on, apart from the client's other calls; see {@link OwnSession}. */
     <R> Mono<R> readOwn(Query<R> query) {
         return calls.read(query, ReadMode.LINEARIZABLE).contextWrite(OwnSession::mark);
     }
 
-    /** Empty after a pause without an event. The watch only saves time, so it does not matter if it fails. */
+    /** Emits when a new event comes, or completes empty after {@link #POLL}. If the watch fails, the poll suffices. */
     private Mono<?> awaitEvent(BuiltIn.Backlog backlog) {
         Mono<?> event = calls.raft
                 .watch(backlog.topic(), backlog.index() + 1)
@@ -306,13 +309,13 @@ public final class ConsumerWorker<E> implements Supplier<Mono<Void>> {
                 .onErrorMap(InvalidValueException.class, Calls::unreadable);
     }
 
-    /** A lease with hanging calls, which keeps all other workers out if an operator has ended it. */
+    /** The latest lease if it is lost and still has hanging calls, which the next lease inherits; else null. */
     private @Nullable ConsumerLease toSucceed() {
         ConsumerLease former = latest;
         return former != null && former.needsHeir() ? former : null;
     }
 
-    /** Asks for the next lease. A leader of 0.6 only answers with the ended one. */
+    /** Asks for the lease that follows a revoked one. Empty after a pause if the leader grants none. */
     private Mono<BuiltIn.Batch> succeed(ConsumerLease former) {
         return submitOwn(new BuiltIn.Settle(consumer.name(), BuiltIn.revoked(former.number), List.of(), 0, 0, false))
                 .filter(batch -> batch.lease() > 0)
@@ -338,7 +341,7 @@ public final class ConsumerWorker<E> implements Supplier<Mono<Void>> {
             @Nullable Object key,
             boolean overtakes) {}
 
-    /** For one subscription. */
+    /** Runs the effect for an event once, and lists it as failed work while it is slow. Subscribe only once. */
     Mono<Void> attempt(ConsumerLease lease, Task<E> task, Runnable onSuccess) {
         Delivery<E> delivery = task.delivery();
         Mono<Void> slow = Mono.delay(SLOW_EFFECT, calls.timers)

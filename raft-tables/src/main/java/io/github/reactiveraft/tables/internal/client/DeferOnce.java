@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 import reactor.util.context.ContextView;
 
-/** The first subscription chooses what all subscribe to, so that the result still stands for one command. */
+/** Like {@code Mono.deferContextual}, but all subscribers get the first one's Mono, which stands for one command. */
 final class DeferOnce<R> implements Function<ContextView, Mono<R>> {
 
     private final Function<ContextView, Mono<R>> choice;

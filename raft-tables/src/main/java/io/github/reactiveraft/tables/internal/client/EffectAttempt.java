@@ -28,7 +28,7 @@ public final class EffectAttempt {
     private final BlockingCalls blockingCalls;
     private final Sinks.Empty<Void> cancelled = Sinks.empty();
 
-    /** Its first calls, for as long as none has started. */
+    /** The blocking calls that this attempt has scheduled, for as long as none of its calls has started. */
     private final List<EffectThreads.Call> unstarted = new ArrayList<>(0);
 
     private boolean hasStartedCall;
@@ -82,7 +82,7 @@ public final class EffectAttempt {
         unstarted.clear();
     }
 
-    /** Whether the events of both have to keep their order. */
+    /** Whether this attempt and the other must not run together, because their events have to keep their order. */
     boolean excludes(EffectAttempt other) {
         return key.equals(other.key) || key.equals(EventQueues.ANY_KEY) || other.key.equals(EventQueues.ANY_KEY);
     }
@@ -93,13 +93,13 @@ public final class EffectAttempt {
     }
 
     void cancel() {
-        // It fails only if another thread has cancelled it.
+        // The result is ignored, because the emission fails only if the attempt is cancelled already.
         var unused = cancelled.tryEmitEmpty();
     }
 
     /**
-     * Ends the attempt if its first blocking call is still waiting for a thread. It gets no error, which it might catch
-     * and take for a reason to undo something.
+     * Cancels the attempt if its first blocking call is still waiting for a thread. The effect gets no error, because
+     * it might catch that and take it for a reason to undo something.
      */
     void withdrawUnlessBegun() {
         boolean isWithdrawn;

@@ -6,15 +6,15 @@ import java.util.function.Supplier;
 import reactor.util.context.Context;
 
 /**
- * In the Reactor context of the calls that belong to a delivery.
+ * Tells which delivery a call belongs to. It is kept in the call's Reactor context.
  *
- * @param id that of the delivery
+ * @param id the id of the delivery
  * @param overtakes see {@link io.github.reactiveraft.tables.internal.protocol.KeyOptions#overtakes}
  * @param reserveKeys gives new keys that begin with the id, while a worker holds the lease
  */
 public record EffectContext(String id, boolean overtakes, Optional<Supplier<String>> reserveKeys) {
 
-    /** The context of a call that belongs to a delivery, although it may be outside the chain of its effect. */
+    /** Returns a context that ties a call to the delivery with this id, even outside the chain of its effect. */
     public static Context binding(Context context, String id) {
         EffectContext present = context.getOrDefault(EffectContext.class, null);
         return present != null && present.id.equals(id)
@@ -22,7 +22,7 @@ public record EffectContext(String id, boolean overtakes, Optional<Supplier<Stri
                 : context.put(EffectContext.class, new EffectContext(id, false, Optional.empty()));
     }
 
-    /** Whether members read the id of this very delivery in a key. */
+    /** Whether members would find the id of this delivery in the given idempotency key. */
     boolean isIn(String key) {
         if (key.startsWith(id)) {
             return true;

@@ -26,7 +26,7 @@ final class EffectThreads {
     private static final Executor REAL = new ThreadPoolExecutor(
             0, Integer.MAX_VALUE, 1, TimeUnit.MINUTES, new SynchronousQueue<>(), EffectThread::new);
 
-    /** Looking up the name of the host may block. */
+    /** The id and host of this process, for operators. It is made on another thread, because the lookup may block. */
     private static final Mono<String> PROCESS = Mono.fromCallable(
                     () -> InetAddress.getLocalHost().getHostName())
             .onErrorReturn("an unknown host")
@@ -34,7 +34,7 @@ final class EffectThreads {
             .subscribeOn(Schedulers.fromExecutor(REAL))
             .cache();
 
-    /** Bounded by the concurrency of the workers, and by the calls that one effect makes at a time. */
+    /** The calls that wait for a thread. The workers' concurrency and the calls of each effect bound their number. */
     private final Set<Call> waiting = new LinkedHashSet<>();
 
     private int limit = DEFAULT_LIMIT;
@@ -50,7 +50,7 @@ final class EffectThreads {
         }
     }
 
-    /** Runs a blocking call of an effect, whose commands leave its Reactor context by a {@code block()}. */
+    /** Runs a blocking call, and notes its effect on the thread, because {@code block()} loses the Reactor context. */
     static <T> @Nullable T within(EffectContext effect, Callable<? extends @Nullable T> call) throws Exception {
         if (!(Thread.currentThread() instanceof EffectThread own)) {
             return call.call();
@@ -96,7 +96,7 @@ final class EffectThreads {
         return call;
     }
 
-    /** If all of these calls are waiting for a thread, none of them will start. */
+    /** Removes these calls if all of them still wait for a thread, and returns whether it has done so. */
     synchronized boolean withdraw(List<Call> calls) {
         boolean areWaiting = !calls.isEmpty() && waiting.containsAll(calls);
         if (areWaiting) {
@@ -133,7 +133,7 @@ final class EffectThreads {
         }
     }
 
-    /** Gives places back, and takes one for the first call that waits. */
+    /** Counts so many threads as free, and returns the first waiting call if the limit lets it start; else null. */
     private synchronized @Nullable Call next(int freedCount) {
         busyCount -= freedCount;
         if (waiting.isEmpty() || busyCount >= limit) {
@@ -145,7 +145,7 @@ final class EffectThreads {
         return first;
     }
 
-    /** Disposing of it interrupts its thread, if that is a real one. */
+    /** One blocking call. Disposing of it withdraws it, or interrupts its thread if that is a real one. */
     final class Call implements Disposable {
 
         private final Runnable task;
@@ -175,7 +175,7 @@ final class EffectThreads {
         private synchronized void leaveThread() {
             if (thread != null) {
                 thread = null;
-                // The interruption must not reach the next call.
+                // Clears the interrupt flag, so that it does not reach the next call on this thread.
                 Thread.interrupted();
             }
         }

@@ -15,7 +15,7 @@ final class EventFetcher {
     private final ConsumerLease lease;
     private final boolean passesWindow;
 
-    /** @param passesWindow whether it fetches events as far as their own windows allow */
+    /** @param passesWindow whether events may be fetched beyond the usual window, as far as their own windows allow */
     EventFetcher(ConsumerWorker<?> worker, ConsumerLease lease, boolean passesWindow) {
         this.worker = worker;
         this.lease = lease;
@@ -23,15 +23,16 @@ final class EventFetcher {
     }
 
     /**
-     * Renews the lease, and is empty if that is lost. The oldest number in the answer is 0 if it was not asked for.
+     * Acknowledges the done events, fetches further ones, and renews the lease. Empty if the lease is lost. The
+     * answer's {@code oldest} is 0 unless the events were fetched by a query.
      *
-     * @param again the numbers of events that it has fetched before
+     * @param again the numbers of events that were fetched before, and are needed again
      */
     Mono<BuiltIn.WaitingPage> exchange(List<Long> done, long after, int limit, List<Long> again) {
         boolean reads = passesWindow && (limit > 0 || !again.isEmpty());
         Mono<BuiltIn.WaitingPage> settled = settle(done, after, reads ? 0 : limit, false)
                 .map(next -> new BuiltIn.WaitingPage(0, List.of(), next.events(), false));
-        // By a query, because a long backlog is read again under each lease, and must not pass through the log.
+        // A query fetches the events, because each lease reads a long backlog again, which must not go through the log.
         BuiltIn.GetWaiting query = new BuiltIn.GetWaiting(worker.consumer.name(), lease.number, after, limit, again);
         return lease.renewing(
                         reads

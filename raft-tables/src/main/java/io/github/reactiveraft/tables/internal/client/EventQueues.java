@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The unfinished events that a worker has got, in one queue for each ordering key. Only the first of a queue may run.
- * Of a long queue, it may keep only the numbers of the later events, so that one key cannot fill it. For any thread.
+ * The unfinished events that a worker has got, in one queue for each ordering key. Only the first of a queue may run. A
+ * long queue may keep only the numbers of its later events, so that one key cannot fill the memory. For any thread.
  */
 final class EventQueues {
 
@@ -34,7 +34,7 @@ final class EventQueues {
     private final boolean canFetchAgain;
     private final int maxBytes;
 
-    /** Beyond this, only the number of an event is kept, unless it is the first of its key. */
+    /** Once events take this many bytes, a further one is kept only as a number, unless it is first for its key. */
     private final int bytesForLaterEvents;
 
     private final Map<Object, Queue> queues = new HashMap<>();
@@ -42,7 +42,7 @@ final class EventQueues {
     /** In the order in which their attempts have begun. */
     private final Set<Entry> running = new LinkedHashSet<>();
 
-    /** Those that have only numbers left. */
+    /** The queues that have only numbers of events left, and so need those events to be fetched again. */
     private final Set<Queue> drained = new LinkedHashSet<>();
 
     private long byteCount;
@@ -89,7 +89,7 @@ final class EventQueues {
         this.canFetchAgain = canFetchAgain;
     }
 
-    /** An event with {@link #ANY_KEY} waits for all others, and they for it. */
+    /** Whether an event with this key can be added now. Events with {@link #ANY_KEY} never wait here beside others. */
     synchronized boolean canAdd(Object orderingKey) {
         return queues.isEmpty() || queues.containsKey(ANY_KEY) == orderingKey.equals(ANY_KEY);
     }
@@ -180,7 +180,7 @@ final class EventQueues {
         return Optional.ofNullable(queue.entries.peek());
     }
 
-    /** Returns how often this event has failed. Its key may be stuck for long, so it leaves the memory to others. */
+    /** Counts an event's failure, and returns its total. Its key may be stuck, so later events shrink to numbers. */
     synchronized int failed(Entry entry) {
         Queue queue = entry.queue;
         queue.allowance = 1;
@@ -194,7 +194,7 @@ final class EventQueues {
         return ++entry.failureCount;
     }
 
-    /** The first events that have succeeded, in that order, and are not acknowledged. One call takes them. */
+    /** The numbers of the events that have succeeded and are not acknowledged; at most as many as one call can take. */
     synchronized List<Long> done() {
         return List.copyOf(done.subList(0, Math.min(done.size(), BuiltIn.DELIVERY_WINDOW)));
     }

@@ -3,22 +3,22 @@ package io.github.reactiveraft.tables.internal.client;
 import java.time.Duration;
 
 /**
- * Decides when a worker whose effects only fail gives another one a chance, because the fault may be its own. All times
- * are in nanoseconds. For any thread.
+ * Decides when a worker whose effects only fail gives up its lease, because the fault may be its own and another worker
+ * may succeed. All times are in nanoseconds. For any thread.
  */
 final class FailureTimeout {
 
     private static final Duration LEAST = Duration.ofSeconds(30);
     private static final Duration LONGEST = Duration.ofMinutes(10);
 
-    /** New events wait while the next lease reads the backlog again, so the timeout is a multiple of that time. */
+    /** The timeout is at least this many times the time to read the backlog, which each new lease has to do again. */
     private static final int TIMES_THE_READING = 10;
 
     private long progressAt;
     private long reading;
     private boolean isGivingUp;
 
-    /** Until when it waits for the attempts that still run. */
+    /** Until when a worker that is giving up waits for the attempts that still run. */
     private long givesUpAt;
 
     FailureTimeout(long now) {
@@ -36,7 +36,10 @@ final class FailureTimeout {
         onSuccess(now);
     }
 
-    /** An effect that has run for longer than a failure took may be a slow one that will succeed, and so counts. */
+    /**
+     * Begins to give up if nothing has succeeded for the timeout, and every key was tried. It does not while an attempt
+     * has run for clearly longer than this failure took, because that may be a slow one that will succeed.
+     */
     synchronized void onFailure(long took, long now, EventQueues queues) {
         long margin = took + took / 4;
         long longest = Math.max(LEAST.toNanos(), Math.max(2 * took, TIMES_THE_READING * reading));
@@ -46,7 +49,7 @@ final class FailureTimeout {
         }
     }
 
-    /** Meanwhile no attempt is repeated, so that the worker need not cancel any. */
+    /** Whether the worker is about to give up. It then repeats no attempt, so that it need not cancel any. */
     synchronized boolean isGivingUp() {
         return isGivingUp;
     }

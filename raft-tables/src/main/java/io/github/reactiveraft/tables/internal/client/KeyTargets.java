@@ -26,7 +26,7 @@ final class KeyTargets {
 
     Mono<Void> record(String key, Calls target) {
         if (key.isEmpty() || key.length() > KeyedCommand.MAX_KEY_LENGTH) {
-            // The command itself is rejected.
+            // There is nothing to record, because the command will be rejected for its invalid key.
             return Mono.empty();
         }
         String own = recordKey(key);
@@ -35,7 +35,7 @@ final class KeyTargets {
                 .onErrorMap(RaftException.class, KeyTargets::ofUnsentCommand);
     }
 
-    /** It keeps the beginning, which may be the id of a delivery. */
+    /** The key under which a target is recorded. It keeps the start of the given key, which may be a delivery's id. */
     private static String recordKey(String key) {
         int room = KeyedCommand.MAX_KEY_LENGTH - SUFFIX.length();
         if (key.length() <= room) {

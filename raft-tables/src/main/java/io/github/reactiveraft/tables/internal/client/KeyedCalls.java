@@ -34,7 +34,7 @@ final class KeyedCalls {
         });
     }
 
-    /** Such a group would forget the keys of the events that this one has overtaken. */
+    /** The error if the receiving group is too old for wide windows, and would forget the keys of overtaken events. */
     private static RaftException beyondWindow() {
         return new RaftException.NewerVersion("This event has overtaken an unfinished one by " + BuiltIn.DELIVERY_WINDOW
                 + " or more, so its command waits for that one, or until the receiving group is at feature level 4");

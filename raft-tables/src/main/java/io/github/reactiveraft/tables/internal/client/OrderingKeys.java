@@ -42,7 +42,7 @@ final class OrderingKeys {
         return "the key " + (text.length() <= SHOWN_LENGTH ? text : text.substring(0, SHOWN_LENGTH) + "...");
     }
 
-    /** @param key decodes the event anew in each call */
+    /** Computes a key twice, each time from a newly decoded event, and throws unless both results are equal. */
     private static Object byValue(Supplier<@Nullable Object> key) {
         Object first = comparable(key.get());
         Object again = comparable(key.get());

@@ -69,7 +69,7 @@ final class ParallelDeliveries<E> {
     /** An event with an empty key for which later ones are known to wait. */
     private volatile BuiltIn.@Nullable Waiting barrier;
 
-    /** No earlier event is unfinished. */
+    /** A lower bound for the number of the oldest unfinished event. */
     private volatile long oldest;
 
     ParallelDeliveries(
@@ -107,7 +107,7 @@ final class ParallelDeliveries<E> {
         return lease.during(work, this::acknowledgeAll).then(Mono.defer(this::afterLease));
     }
 
-    /** After a call that was too large, there are fewer in each. */
+    /** The events to acknowledge in the next call. They are fewer once a call has been too large for the cluster. */
     private List<Long> nextDone() {
         List<Long> done = queues.done();
         return done.subList(0, Math.min(done.size(), mostDone()));
@@ -199,13 +199,13 @@ final class ParallelDeliveries<E> {
         if (!hasGivenUp) {
             workedAt = now;
         } else if (!isIdle && now - workedAt >= ConsumerLease.GRACE.toNanos()) {
-            // A call that hangs would hold up the handover, and with it all keys.
+            // Stop giving up: a call that hangs would hold up the handover, and with it all keys.
             failureTimeout.onSuccess(now);
         }
         return hasGivenUp && isIdle;
     }
 
-    /** The lease ends by its age, and not by one call. */
+    /** Pauses and goes on after a failure that may pass, because a single failed call does not end the lease. */
     private Mono<Boolean> afterFailedCall(Throwable failure) {
         if (!ConsumerWorker.mayPass(failure) && !EventFetcher.mayBeTooLarge(failure)) {
             return Mono.error(failure);
@@ -215,7 +215,10 @@ final class ParallelDeliveries<E> {
         return Mono.delay(Calls.PAUSE, timers).thenReturn(true);
     }
 
-    /** Lists a barrier that has held up later events for some time, or else looks whether some have come. */
+    /**
+     * Lists a barrier as failed work if later events have waited for it for some time. If none is known to wait, it
+     * lets the worker fetch again, to find out.
+     */
     private void watchBarrier(long now) {
         if (!awaitsAllEvents) {
             barrier = null;
@@ -254,7 +257,7 @@ final class ParallelDeliveries<E> {
         return fetcher.exchange(done, lastNumber, wantsMore ? pageEvents : 0, again)
                 .flatMap(next -> {
                     if (next.events().size() == pageEvents && queues.workingCount() < parallelism.concurrency()) {
-                        // The effects have had to wait for this page.
+                        // The page was full and the effects have had to wait for it, so the next page is larger.
                         pageEvents = Math.min(2 * pageEvents, worker.maxPageEvents);
                     }
                     if (wantsMore && next.hasMore()) {

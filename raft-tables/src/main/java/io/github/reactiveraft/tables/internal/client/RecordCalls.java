@@ -20,7 +20,7 @@ public final class RecordCalls {
 
     private RecordCalls() {}
 
-    /** An outcome comes only if the command's types can be stored. */
+    /** Decodes a command's outcome. Its result type is looked up late, so that an invalid type does not throw here. */
     public static <R> Mono<R> result(Object command, Mono<ServiceMessage> outcome) {
         return outcome.onErrorMap(Calls::typed)
                 .handle((message, sink) -> Calls.emitResult(

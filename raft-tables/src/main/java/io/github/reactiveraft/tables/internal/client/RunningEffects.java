@@ -21,13 +21,13 @@ public final class RunningEffects {
 
     private static final Logger LOG = LoggerFactory.getLogger(RunningEffects.class);
 
-    /** This must be static, because nothing else connects a worker with the client of another service. */
+    /** The instance of the real process. It is static, as nothing else links a worker to another service's client. */
     private static final RunningEffects OF_THIS_PROCESS = new RunningEffects();
 
     private final Map<Long, List<EffectContext>> byEventNumber = new ConcurrentHashMap<>();
     final EffectThreads threads = new EffectThreads();
 
-    /** Those that are running or handing over. */
+    /** The workers of this process that are running or handing over. */
     final List<ConsumerWorker<?>> workers = new CopyOnWriteArrayList<>();
 
     private volatile boolean hasWarned;
@@ -49,7 +49,7 @@ public final class RunningEffects {
                 || key.map(OF_THIS_PROCESS::find).isPresent();
     }
 
-    /** Those of the process that a client with this scheduler runs in. */
+    /** The instance of the real or simulated process in which a client with this scheduler runs. */
     static RunningEffects of(Scheduler timers) {
         return timers instanceof SkippingScheduler simulated ? simulated.runningEffects() : OF_THIS_PROCESS;
     }
@@ -76,7 +76,7 @@ public final class RunningEffects {
         }
     }
 
-    /** Warns once, and does not refuse, because such a key works until an outage is longer than the retention. */
+    /** Warns once of a key with a prefix before a delivery's id. It is not refused, as only a long outage harms it. */
     void warnIfIdIsHidden(String key) {
         if (!byEventNumber.isEmpty() && !hasWarned && DeliveryKey.isHiddenIn(key)) {
             hasWarned = true;

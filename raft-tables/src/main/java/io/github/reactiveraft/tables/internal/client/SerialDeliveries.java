@@ -10,9 +10,7 @@ import reactor.util.retry.Retry;
 /** One lease of a worker that runs one effect after the other. */
 final class SerialDeliveries<E> {
 
-    /**
-     * After so many, the worker pauses for the time of a lease: the fault may be its own, and another one may succeed.
-     */
+    /** After so many retries of an effect, the worker pauses for a lease's length, so that another worker can try. */
     private static final int EFFECT_RETRIES = 5;
 
     private final ConsumerWorker<E> worker;

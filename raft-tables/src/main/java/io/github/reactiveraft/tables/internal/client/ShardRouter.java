@@ -107,7 +107,7 @@ public final class ShardRouter {
                 : Mono.empty();
     }
 
-    /** It does not wait for a blocking call that goes on after its cancellation. */
+    /** Waits until the stopping workers have handed over, but not beyond a time limit, as a blocking call may hang. */
     public Mono<Void> awaitHandOver() {
         return Mono.defer(() -> Mono.firstWithSignal(
                 Mono.when(workers().map(ConsumerWorker::awaitHandOver).toList()),

@@ -14,6 +14,6 @@ public interface SkippingScheduler extends Scheduler {
     /** Where the blocking calls of effects run. */
     Scheduler effectThreads();
 
-    /** Those of the simulated process, because the real one may run many simulations with the same ids. */
+    /** The running effects of the simulated process. Simulations cannot share them, as their deliveries' ids repeat. */
     RunningEffects runningEffects();
 }

@@ -23,7 +23,7 @@ final class CollectionType extends JsonType {
     private final JsonType element;
     private final boolean isSet;
 
-    /** Null unless it is a {@link SortedSet}. */
+    /** The format that orders the elements of a {@link SortedSet}; null for any other collection. */
     private final @Nullable KeyFormat keys;
 
     CollectionType(JsonType element, boolean isSet) {
@@ -38,8 +38,8 @@ final class CollectionType extends JsonType {
     }
 
     /**
-     * A set in the order of a table's keys. Its name shows the order of a record's fields, so that no release can
-     * change it. Throws {@link IllegalArgumentException} if the elements cannot be keys.
+     * The type of a set that is sorted like a table's keys. The type's name includes the order of a record's fields, so
+     * that no release can change that order. Throws {@link IllegalArgumentException} if the elements cannot be keys.
      */
     static CollectionType sortedSet(JsonType element) {
         KeyFormat keys = KeyType.format(element, "the element of a SortedSet", 0);

@@ -80,7 +80,7 @@ public final class Freezer {
         if (value instanceof String || value instanceof Long || value instanceof Integer || value instanceof Boolean) {
             return value;
         }
-        // The decimal form refuses a number that is not finite.
+        // The lenient scope writes floats as decimals, and so refuses a number that is not finite.
         String text = type.format(value, type instanceof EnumType ? scope : Scope.LENIENT);
         try {
             return type.parse(text, scope);
@@ -115,7 +115,7 @@ public final class Freezer {
         if (!scope.hides(field.element()) && !field.isDefault(given)) {
             return freeze(field.type(), given, previous, "." + field.name(), depth);
         }
-        // A default is never written, so it may be a constant that is not in force, and adds no depth.
+        // The field gets its default. That is never written, so neither the schema nor the depth limit applies to it.
         Object fallback = field.fallback();
         if (fallback instanceof Map || fallback instanceof Set) {
             return changed(field.type(), fallback, null, 0);

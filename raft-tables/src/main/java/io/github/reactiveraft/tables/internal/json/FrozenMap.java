@@ -30,7 +30,7 @@ public final class FrozenMap<K, V> extends AbstractMap<K, V> {
     private final Order order;
     private final TreePMap<byte[], Map.Entry<K, V>> entries;
 
-    /** Null unless this is a changed copy. */
+    /** The map that this one is a changed copy of; null if it is no such copy. */
     private final @Nullable FrozenMap<K, V> origin;
 
     /** The sort keys of the entries that were put since the origin. */

@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.SortedSet;
 import org.pcollections.TreePSet;
 
-/** An immutable set in the order of a table's keys. Its parts are copies, and no views. */
+/** An immutable set in the order of a table's keys. Its subsets are copies, and not views. */
 @SuppressWarnings("JdkObsolete") // Users declare their fields as SortedSet.
 public final class FrozenSortedSet<E> extends FrozenSet<E> implements SortedSet<E> {
 
@@ -28,7 +28,7 @@ public final class FrozenSortedSet<E> extends FrozenSet<E> implements SortedSet<
         return set.comparator() instanceof KeyOrder ? TreePSet.fromSortedSet(set) : TreePSet.from(new KeyOrder(), set);
     }
 
-    /** For a set that was never stored, so that only its elements tell their type. */
+    /** The order for a set that was never stored. It takes the key type from the elements, as no schema tells it. */
     private static final class KeyOrder implements Comparator<Object> {
 
         private static final ClassValue<KeyFormat> FORMATS = new ClassValue<>() {

@@ -21,7 +21,7 @@ public final class KeyLayout {
     private final String name;
     private final List<KeyLayout> fields = new ArrayList<>();
 
-    /** Null for a record. */
+    /** The type of a single value; null if this is the layout of a record. */
     private final @Nullable JsonType scalar;
 
     private KeyLayout(Deque<String> tokens, Map<String, String> schema, boolean isField) {
@@ -50,7 +50,7 @@ public final class KeyLayout {
         return type;
     }
 
-    /** Empty for the whole key. */
+    /** The name of the field; empty for the whole key. */
     public String name() {
         return name;
     }
@@ -59,7 +59,7 @@ public final class KeyLayout {
         return scalar == null;
     }
 
-    /** Those of a record, in the order in which they sort. */
+    /** The fields of a record, in the order in which they sort. */
     public List<KeyLayout> fields() {
         return fields;
     }

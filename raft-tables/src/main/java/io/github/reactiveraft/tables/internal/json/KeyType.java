@@ -46,7 +46,7 @@ public final class KeyType {
 
     private static KeyFormat composite(RecordType record, int depth) {
         List<RecordField> fields = record.fields();
-        // Its fields are still being mapped if the sorted set is one of them.
+        // If fields are missing, the record is still being mapped, so it contains a SortedSet of its own type.
         if (fields.size() < record.javaType().getRecordComponents().length) {
             throw new IllegalArgumentException(record.name() + " cannot be sorted, because it contains a SortedSet");
         }

@@ -73,7 +73,7 @@ final class MapType extends JsonType {
             throw Json.expected("an object", in);
         }
         boolean isFrozen = scope.form() == Scope.Form.REPLICATED;
-        // A frozen map tells its keys apart by their texts, which can differ for equal URIs.
+        // For a frozen map, duplicates are found by the keys' texts, as that map does. Equal URIs can differ in text.
         Map<Object, Map.Entry<Object, Object>> entries = new LinkedHashMap<>();
         for (String name = in.nextName(); name != null; name = in.nextName()) {
             in.nextToken();

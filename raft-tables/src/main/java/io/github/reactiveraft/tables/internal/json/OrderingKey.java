@@ -72,7 +72,7 @@ public final class OrderingKey {
         JsonType owner = event;
         String[] names = dottedNames.split("\\.", -1);
         for (int i = 0; i < names.length; i++) {
-            // Only the key itself may be missing.
+            // Only the last field of the path may be optional or have a default.
             path.add(i < names.length - 1 ? ShardKey.field(owner, names[i]) : ShardKey.anyField(owner, names[i]));
             owner = last(path).type();
         }
@@ -88,8 +88,8 @@ public final class OrderingKey {
     }
 
     /**
-     * A text that is equal for equal keys. It is empty if the JSON lacks the field. That need not mean its default: the
-     * event may be older than the field, or of a later release.
+     * An event's ordering key, as a text that is equal for equal keys. It is empty if the JSON lacks the field. That
+     * need not mean the field's default: the event may be older than the field, or come from a later release.
      */
     public Optional<String> in(byte[] event) {
         byte @Nullable [] json = isSealed ? RawJson.fields(event).get(Json.tagOf(event)) : event;
@@ -100,13 +100,13 @@ public final class OrderingKey {
                 .map(key -> Json.text(normalized(last(path).type(), key)));
     }
 
-    /** The text of the default, for an event that lacks the field. Another record may have that value written out. */
+    /** The key of an event that lacks the field: the default, in the same text as if an event had written it out. */
     public String defaultIn(byte[] event) {
         RecordField field = isSealed ? fields.getOrDefault(Json.tagOf(event), last(path)) : last(path);
         return Json.text(normalized(last(path).type(), field.fallbackJson()));
     }
 
-    /** Releases may write one value in different ways. One that cannot be read equals none that can. */
+    /** Gives a value one spelling, as releases may write it differently. An unreadable value stays as it is. */
     private static byte[] normalized(JsonType type, byte[] json) {
         try {
             return type.encode(type.decode(json), Scope.CANONICAL);

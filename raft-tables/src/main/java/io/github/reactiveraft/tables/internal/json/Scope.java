@@ -50,7 +50,7 @@ public record Scope(
     /** For a hash of a value, which must not depend on how a version of Jackson writes floating-point numbers. */
     public static final Scope CANONICAL = new Scope(Set.of(Scope.DECIMAL_FLOATS), false);
 
-    /** If this is hidden, floating-point numbers are written in hexadecimal, which every reader accepts. */
+    /** A scope that hides this name writes floating-point numbers in hexadecimal, which every reader accepts. */
     public static final String DECIMAL_FLOATS = "decimal floating point";
 
     public Scope(Set<String> hidden, boolean isStrict) {

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** The types of a service as only its schema describes them, each by its name there. For any thread. */
 public final class StoredTypes {
 
-    /** One and a half times the largest stored value. */
+    /** The most bytes of a value with its defaults filled in: one and a half times the largest stored value. */
     private static final int MAX_BYTES = 3 << 19;
 
     private final Map<String, String> schema;
@@ -52,7 +52,7 @@ public final class StoredTypes {
         return isRecord(type) || "sealed".equals(schema.get(type)) || type.endsWith(">");
     }
 
-    /** In the order of their names. */
+    /** The fields of a record, in the order of their names. */
     public List<Field> fieldsOf(String record) {
         return fields.getOrDefault(record, List.of());
     }

@@ -107,7 +107,7 @@ final class Capacity {
         }
     }
 
-    /** Whether a transaction has found no memory. It must not find the same batch in its way again. */
+    /** Whether a transaction has found no memory. The batch must then end, so that the retry finds its memory freed. */
     boolean hasWaiting() {
         return hasWaiting;
     }
@@ -168,7 +168,7 @@ final class Capacity {
         boolean endsAnEvent = key != null && key.isOfWaitingEvent();
         // The second half is for consumers that only shorten a backlog, so that nothing else can shut them out.
         double share = isDelivery && !emits ? 1 : isDelivery || removes ? 0.5 : 0;
-        // The command whose target is recorded may be one that removes rows.
+        // The record of a command's target shard may use the reserve too, because that command may remove rows.
         share = key != null && key.isTarget() ? Math.max(share, 0.25) : share;
         // These end with the rows or the backlog, so they pass even a quota that was lowered far below the state.
         boolean isFinite = emits ? removes && waitingBytes() < LEAST_RESERVE_BYTES / 2 : removes || endsAnEvent;
@@ -243,7 +243,7 @@ final class Capacity {
                 .sum();
     }
 
-    /** A refusal of this class as a sentence for operators. */
+    /** Turns a refusal that this class has made into a sentence for operators. */
     static String describe(Refusal full) {
         byte[] remedy = RawJson.fields(Json.utf8(full.json())).get("remedy");
         return remedy != null

@@ -52,8 +52,8 @@ public final class ClientCommands {
     }
 
     /**
-     * Whether a command takes, renews or releases a lease, whose refusal would add to an overload. A worker that loses
-     * its lease repeats effects, and a shard serves no command until all are held for a backup, and it is released.
+     * Whether a command takes, renews or releases a lease. Refusing it would make an overload worse: a worker that
+     * loses its lease repeats effects, and a shard that is held for a backup serves no command until it is released.
      */
     static boolean isUrgent(String name) {
         return URGENT.contains(name);
@@ -63,7 +63,7 @@ public final class ClientCommands {
         return !name.startsWith(BuiltIn.PREFIX) || name.equals(TARGET.name());
     }
 
-    /** The command version that has brought a command. */
+    /** The first command version that has this command. */
     public static int versionOf(String name) {
         if (name.equals(SETTLE.name())) {
             return LibraryFeature.PARALLEL_EFFECTS.version();

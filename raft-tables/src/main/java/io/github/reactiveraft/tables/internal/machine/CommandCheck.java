@@ -53,7 +53,7 @@ record CommandCheck(Binding binding, boolean logsWrites) {
         }
     }
 
-    /** The transport tells the commands of administrators by their first bytes, and JSON has many spellings. */
+    /** Throws if an admin command is spelled so that the transport, which looks at its first bytes, misses it. */
     static void requireAuthorizedSpelling(String name, byte[] message) {
         if (name.startsWith(BuiltIn.PREFIX + "admin-") && !ServiceBytes.isAdminCommand(ByteBuffer.wrap(message))) {
             throw new InvalidValueException(

@@ -146,7 +146,8 @@ final class CommandRunner {
         }
         if (!isNew && !binding.additions().isEmpty()) {
             draft.bind(binding.schema().withAdditions(binding.additions()));
-            // A leader that has dropped a former consumer of this name may not have renewed its source.
+            // A new consumer needs a new source for its delivery ids if a dropped one of the same name has used the
+            // present one. The leader that dropped it may not have renewed the source.
             binding.additions().keySet().stream()
                     .filter(element -> element.startsWith(CONSUMER))
                     .map(element -> element.substring(CONSUMER.length()))

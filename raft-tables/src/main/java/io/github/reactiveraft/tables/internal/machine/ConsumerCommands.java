@@ -32,7 +32,7 @@ final class ConsumerCommands {
     /** Of one consumer. If the other system is down, all events of the window fail. */
     private static final int LISTED_EVENTS = 100;
 
-    /** At least what surrounds an event in a result, or the events as a whole. */
+    /** An upper bound for the JSON around one event in a result, and for that around the list of events. */
     private static final int ENVELOPE_BYTES = 110;
 
     private ConsumerCommands() {}
@@ -106,7 +106,7 @@ final class ConsumerCommands {
         return events.subList(0, count);
     }
 
-    /** At least the size of some JSON as a string within other JSON. */
+    /** An upper bound for the size of some JSON when it is escaped as a string within other JSON. */
     private static int escapedBytes(String json) {
         int byteCount = 0;
         for (int i = 0; i < json.length(); i++) {
@@ -121,7 +121,7 @@ final class ConsumerCommands {
                 outbox(report.consumer(), tx).flatMap(outbox -> tx.get(outbox, report.number()));
         Optional<Long> lease = tx.get(OwnTables.LEASES, report.consumer());
         boolean isCurrent = event.isPresent() && lease.equals(Optional.of(report.lease()));
-        // The call for an event that an operator has retried or discarded may still keep all workers out.
+        // A report is also taken without a waiting event or a valid lease, if its call still holds up the handover.
         boolean keepsOthersOut = report.cause().startsWith(BuiltIn.Failed.HOLDS_UP_HANDOVER)
                 && lease.map(Math::abs).equals(Optional.of(report.lease()));
         if (!isCurrent && !keepsOthersOut) {
@@ -179,7 +179,7 @@ final class ConsumerCommands {
             throw new Refusal("At most " + BuiltIn.DELIVERY_WINDOW + " events can be done at once");
         }
         if (settle.lease() < 0) {
-            // Only the worker that had the lease knows which keys its calls still hold up, so no other gets the next.
+            // The worker of a revoked lease asks for the next one. Only it may, as it knows which calls still hang.
             return grant(settle.consumer(), Optional.of(settle.lease()), tx);
         }
         Table<Long, BuiltIn.Waiting> outbox =
@@ -214,7 +214,7 @@ final class ConsumerCommands {
         int share = state.resultBytes / 2;
         List<BuiltIn.Waiting> known =
                 fitting(page(again.iterator(), asked.again().size()), share, 1);
-        // A single event may take more than its share.
+        // If a single event that is fetched again exceeds its half of the result, no later events are added.
         boolean hasRoom = fitting(known, share, 0).size() == known.size();
         List<BuiltIn.Waiting> events = hasRoom ? fitting(later, share, known.isEmpty() ? 1 : 0) : List.of();
         return new BuiltIn.WaitingPage(oldest, known, events, allowed.hasNext() || events.size() < later.size());
@@ -230,7 +230,7 @@ final class ConsumerCommands {
         return page;
     }
 
-    /** The number of the first event that waits, or of the next one. */
+    /** The number of the first event that waits, or, if none waits, that of the next event to be emitted. */
     static long firstUnfinished(Definition.Outbox outbox, ServiceState state) {
         return oldest(state.data(outbox.table().name()))
                 .orElse(state.topic(outbox.event().topic()).number() + 1);
@@ -247,7 +247,7 @@ final class ConsumerCommands {
                 .forEach(failed -> tx.remove(OwnTables.FAILED, failed.id()));
     }
 
-    /** Its worker still keeps others out for as long as it has effects that have not returned. */
+    /** Renews a revoked lease, so that its worker keeps others out for as long as its effects have not returned. */
     private static void extendIfRevoked(String consumer, long lease, boolean isRelease, Transaction tx) {
         if (!isRelease && tx.get(OwnTables.LEASES, consumer).equals(Optional.of(BuiltIn.revoked(lease)))) {
             renew(consumer, BuiltIn.revoked(lease), false, tx);

@@ -48,8 +48,8 @@ final class DeliveryKeys {
     }
 
     /**
-     * Gives the next consumer of this name another source. Its events may be numbered from 1 again, and all groups
-     * would take their ids for those that they have seen long ago.
+     * Gives the next consumer of this name another source for its delivery ids. Its events may be numbered from 1
+     * again, so with the old source, groups would take the new ids for ones that they have seen long ago.
      */
     static void renewSource(Draft draft, String consumer) {
         if (draft.version >= LibraryFeature.COMPACT_KEYS.version()) {
@@ -64,7 +64,7 @@ final class DeliveryKeys {
         return rowKey.length >= start.length && Arrays.equals(rowKey, 0, start.length, start, 0, start.length);
     }
 
-    /** All other keys of that table begin with a hash. */
+    /** The key of a consumer's source in the table of pinned keys, whose other keys all begin with a hash. */
     private static byte[] rowKeyOf(String consumer) {
         return Json.utf8("source of " + consumer);
     }

@@ -17,10 +17,7 @@ import java.util.Optional;
 /** The entry that the leader is making. Each change goes to the state of its batch, and into the entry's writes. */
 final class Draft {
 
-    /**
-     * The most that expiries, timers or migrated rows write in one entry, which is on the heap even if the tables are
-     * not.
-     */
+    /** The most bytes that expiries, timers or migrated rows write in one entry. An entry is always on the heap. */
     private static final int PORTION_BYTES = 1 << 20;
 
     final ServiceState state;

@@ -73,7 +73,7 @@ final class HandlerWatch {
         this.definition = definition;
     }
 
-    /** Whether an overdue run is remembered until the present batch is closed. */
+    /** Whether a handler has been overdue, and no batch has got to its end since. Only that clears such runs. */
     boolean hasUnlogged() {
         return !unlogged.isEmpty();
     }

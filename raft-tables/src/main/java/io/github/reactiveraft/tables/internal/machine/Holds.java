@@ -20,7 +20,7 @@ record Holds(Draft draft) {
                 ? Optional.empty()
                 : new StateView(state, true)
                         .expiry(OwnTables.LEASES, lease(state))
-                        // In a pause, a row stays visible beyond its time.
+                        // The time is checked here, because a paused service still shows rows whose time is over.
                         .filter(end -> end.toEpochMilli() > state.position().time());
     }
 

@@ -30,7 +30,8 @@ final class ImportedValues {
      * A value that may be stored.
      *
      * @param json what would be stored
-     * @param keepsLaterFields whether that has the fields of a later release from the row that it replaces
+     * @param keepsLaterFields whether the JSON has taken over the fields of a later release from the row that it
+     *     replaces
      */
     @SuppressWarnings("ArrayRecordComponent") // It is never compared.
     record Value(Object object, byte[] json, boolean keepsLaterFields) {}
@@ -92,7 +93,7 @@ final class ImportedValues {
                 .toList();
     }
 
-    /** A row that this release cannot read is one that an import has to correct. */
+    /** A stored value as this release would write it. An unreadable one stays as it is, so an import can replace it. */
     private byte[] asWrittenNow(byte[] stored) {
         try {
             return withUnknownOf(stored, type.encode(type.decode(stored, binding.stored()), state.scope()));

@@ -24,9 +24,10 @@ import org.jspecify.annotations.Nullable;
  * The idempotency keys with their outcomes; {@code docs/internals/storage.md} has the bytes.
  *
  * <p>The id of a delivery is pinned for as long as its event can be delivered again, and its retention begins only
- * then. A group knows that of its own events. Of another group's, it knows that an event is never delivered before all
- * which are a {@link DeliveryKey#window window} older have been acknowledged. When such a key expires, its number is
- * kept, so that a worker which was paused for all that time cannot run its command again.
+ * after that. For its own events, a group knows when they are acknowledged. For another group's events, it relies on a
+ * rule: an event is delivered only after all events that are a {@link DeliveryKey#window window} older have been
+ * acknowledged. When such a key expires, its number is kept, so that a worker which was paused for all that time cannot
+ * run its command again.
  */
 record KeptKeys(Draft draft) {
 

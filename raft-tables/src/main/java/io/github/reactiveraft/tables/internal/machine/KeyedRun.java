@@ -29,7 +29,7 @@ final class KeyedRun {
 
     private static final int MAX_OUTCOME_BYTES = 256 << 10;
 
-    /** So many digits of a hash are kept in each format. */
+    /** Every format of kept outcomes has at least this many digits of a command's hash. */
     private static final int KEPT_DIGITS = 16;
 
     private static final JsonMessage KEY_REUSED = Outcomes.refused(new Refusal(new Refusal.KeyReused()));
@@ -73,7 +73,7 @@ final class KeyedRun {
         return keys.find(KeptKeys.rowKey(other, null)).or(() -> LegacyKeys.find(draft, other, null));
     }
 
-    /** What is found under a key or alias that the next repetition may not have is kept under the others too. */
+    /** Finds the outcome under the key or the alias, and copies it to the key and the shared key for later retries. */
     private Optional<BuiltIn.KeptOutcome> ownOutcome() {
         Optional<BuiltIn.KeptOutcome> underKey = keys.find(rowKey).or(() -> LegacyKeys.find(draft, key, delivery));
         Optional<BuiltIn.KeptOutcome> found = underKey.or(() -> options.alias().flatMap(this::find));
@@ -85,7 +85,7 @@ final class KeyedRun {
         return found;
     }
 
-    /** The hashes under a shared key include the caller's own key. So any leader refuses it to another caller. */
+    /** Mixes the caller's own key into a hash for a shared key, so that any leader refuses other callers. */
     private String ofThisCaller(String hash) {
         return hash.isEmpty() ? hash : Hashes.of(Json.utf8(hash.substring(0, KEPT_DIGITS) + key));
     }
@@ -104,7 +104,7 @@ final class KeyedRun {
                 .outcome();
     }
 
-    /** The answer if the id of a delivery, which has no outcome here, must not count as a new key. */
+    /** The answer for a delivery's id that has no kept outcome, if its command must not run now; else empty. */
     private Optional<JsonMessage> obstacleTo(DeliveryKey id) {
         if (Restores.mayFormerWorkersRun(draft)) {
             return Optional.of(Outcomes.BUSY);
@@ -168,7 +168,7 @@ final class KeyedRun {
                 : Outcomes.rejected("Another command has used the id of this delivery as its key: append a word to it");
     }
 
-    /** Empty if this release cannot read the command. */
+    /** The hash of the command's decoded value; empty if this release cannot read the command. */
     private String valueHashOf(String name) {
         Handler<Transaction> handler = ClientCommands.handlerOf(name, state.definition());
         try {
@@ -195,7 +195,7 @@ final class KeyedRun {
         return handlers.command(handler, command, this);
     }
 
-    /** Whether the command only records where another one goes. */
+    /** Whether this is the built-in command that only records to which shard another command goes. */
     boolean isTarget() {
         return Json.tagOf(json).startsWith(BuiltIn.PREFIX);
     }

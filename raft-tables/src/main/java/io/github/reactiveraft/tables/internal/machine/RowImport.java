@@ -40,7 +40,7 @@ final class RowImport {
     private final ImportedValues values;
     private Import.Growth growth;
 
-    /** Of the row whose transaction has run last. */
+    /** The result of the row whose transaction has run last. */
     private Result latest = Result.of(Verdict.BAD);
 
     private RowImport(Draft draft, HandlerRunner handlers, Import request, TableDefinition table) {
@@ -144,7 +144,7 @@ final class RowImport {
         }
     }
 
-    /** Null if the row is to be written. */
+    /** The result for a row that is not written, with the reason; null if the row is to be written. */
     private @Nullable Result whyNotWritten(@Nullable StoredRow old, ImportedValues.Value value, long expiresAt) {
         if (expiresAt <= state.expiredUpTo()) {
             return old != null && request.overwrite()
@@ -155,7 +155,7 @@ final class RowImport {
         } else if (old == null) {
             return null;
         } else if (request.overwrite()) {
-            // The bytes count, because writing a row again is how it loses its retired fields.
+            // The stored bytes are compared, and not the values, so that an import can rid a row of its retired fields.
             return old.expiresAt() == expiresAt && Arrays.equals(old.value(), value.json())
                     ? Result.of(Verdict.UNCHANGED)
                     : null;
@@ -179,7 +179,10 @@ final class RowImport {
                 : ended(Result.of(verdict), commit).unless(draft.capacity.refusalOf(commit, null));
     }
 
-    /** The state lacks the earlier rows of a dry run. So their growth is added here, and the caller compares them. */
+    /**
+     * Checks a row of a dry run. The state lacks the run's earlier rows, so their growth is summed up here, and the
+     * result has hashes of the row's unique fields, which the caller compares with those of the other rows.
+     */
     private HandlerRunner.Ended tried(Verdict verdict, Commit commit) {
         long bytes = commit.growth(any -> true, TableData::byteCount);
         growth = new Import.Growth(

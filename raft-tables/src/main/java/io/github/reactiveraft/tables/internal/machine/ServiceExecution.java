@@ -105,12 +105,12 @@ final class ServiceExecution implements LeaderExecution, ServiceMarker, RoomChec
         return messageBytes > TableDefinition.MAX_VALUE_BYTES && messageBytes > budget.messageLimit();
     }
 
-    /** Before any schema, the log has a command that this service would not have written. */
+    /** Notes that the log has a command from before any schema, which this service would not have written. */
     void onForeignCommand() {
         hasForeignCommand = true;
     }
 
-    /** A service may have taken such a log over, with its version or its schema. Then its data is what counts. */
+    /** Reports a log of another state machine, unless a service has taken it over by logging its version or schema. */
     @Override
     public Optional<String> foreignData() {
         return hasForeignCommand && isNew && !isSwitchedOn() ? Optional.of(FOREIGN_TEXT) : Optional.empty();
@@ -271,7 +271,11 @@ final class ServiceExecution implements LeaderExecution, ServiceMarker, RoomChec
             return Writes.none();
         }
 
-        /** Rejections depend on the schema, and a draft does not clear the tables that a change of it drops. */
+        /**
+         * False if the batch has changed the schema, because a later rejection could reveal that, and a draft does not
+         * clear dropped tables. Also false if it has changed the log's state, migrates, lacks memory, or follows an
+         * overdue handler.
+         */
         @Override
         public boolean mayRunAhead() {
             return drafted.binding().equals(binding)

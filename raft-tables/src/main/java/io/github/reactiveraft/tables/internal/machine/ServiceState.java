@@ -38,14 +38,14 @@ public final class ServiceState {
      */
     private long replayedDigest;
 
-    /** Null unless the service was restored paused, and has not been resumed. */
+    /** While the service is paused after a restore, the time of the backup; else null. */
     private @Nullable Long pausedAt;
 
     // The sums over all tables.
     private long byteCount;
     private long heapBytes;
 
-    /** The largest result that reaches a client. Only a draft has a limit, because members may differ in it. */
+    /** The most bytes of a result that reach a client. Only a draft has a limit, as members' limits may differ. */
     int resultBytes = Integer.MAX_VALUE;
 
     private volatile boolean isTouched;
@@ -189,7 +189,7 @@ public final class ServiceState {
         pausedAt = null;
     }
 
-    /** The rows whose expiry is at most this are gone. It stands still in a pause, while the log time goes on. */
+    /** Rows whose expiry is at most this time are gone. It is the log time, unless the service is paused. */
     long expiredUpTo() {
         return pausedAt == null ? position.time() : pausedAt;
     }

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  */
 record ServiceStatus(ServiceState state, int version, Supplier<String> whyCommandsAreLogged) {
 
-    /** Of those that hold up others, the report names so many. */
+    /** The most events that the report names for holding up other events. */
     private static final int NAMED_EVENTS = 3;
 
     BuiltIn.Backlog backlog(String consumer) {
@@ -37,7 +37,7 @@ record ServiceStatus(ServiceState state, int version, Supplier<String> whyComman
             throw QueryRunner.unknown(
                     "consumer", consumer, state.definition().outboxes().keySet());
         }
-        // In a pause, the workers wait as if another one had the lease.
+        // While the service is paused, it claims that the lease is taken, so that the workers wait.
         boolean isLeased = state.isPaused()
                 || new StateView(state, true).get(OwnTables.LEASES, consumer).isPresent();
         return new BuiltIn.Backlog(
@@ -145,7 +145,7 @@ record ServiceStatus(ServiceState state, int version, Supplier<String> whyComman
         return figures;
     }
 
-    /** What an erasure has to name, and the other figures do not tell. */
+    /** Figures about data that the state keeps although no read shows it, which an erasure has to report. */
     private Map<String, Long> copies() {
         Map<String, Long> copies = new TreeMap<>();
         copies.put("copies key-bytes", bytes(OwnTables.KEYS) + bytes(OwnTables.OUTCOMES));
@@ -167,7 +167,7 @@ record ServiceStatus(ServiceState state, int version, Supplier<String> whyComman
         return copies;
     }
 
-    /** No read shows them, but they stay in the state until their portion is deleted. */
+    /** Whether a user's table has expired rows that are not deleted yet. No read shows them. */
     private boolean hasExpiredRows() {
         return state.binding().tableNames().stream()
                 .filter(name ->

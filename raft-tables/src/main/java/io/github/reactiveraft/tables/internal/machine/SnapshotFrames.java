@@ -15,7 +15,7 @@ public final class SnapshotFrames {
 
     private final Listener listener;
 
-    /** The magic number, and then the length of each frame. */
+    /** Collects the bytes of the magic number, and later those of each frame's length. */
     private final ByteBuffer number = ByteBuffer.allocate(Integer.BYTES);
 
     private int magic;
@@ -103,7 +103,7 @@ public final class SnapshotFrames {
         return bytes;
     }
 
-    /** After the last chunk. */
+    /** Throws unless the snapshot is complete. Call it after the last chunk. */
     public void finish() {
         require(hasEnded && number.position() == 0);
     }

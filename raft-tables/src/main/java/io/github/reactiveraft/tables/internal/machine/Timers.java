@@ -204,7 +204,7 @@ final class Timers {
     /** Makes a waiting timer due at once, or cancels it. It does nothing if a handler has replaced the timer. */
     void endWait(BuiltIn.Failed failed, boolean runs) {
         String timer = (String) NAMES.decode(failed.key());
-        // A timer that is due behind others counts as expired, so a view would not show it.
+        // The row is read directly, because a view would hide a timer that is due, as if it had expired.
         StoredRow row = state.data(OwnTables.TIMERS.name()).get(failed.key());
         if (row != null && commandOf(row).equals(failed.work())) {
             draft.remove(OwnTables.TIMERS, timer);

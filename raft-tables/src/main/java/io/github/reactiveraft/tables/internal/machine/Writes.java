@@ -230,7 +230,7 @@ final class Writes {
         }
     }
 
-    /** The text of a definition is made once, and keeps its hash. */
+    /** The topic of a table's changes. The definition's text is preferred, because it is made and hashed only once. */
     private static String topicOf(String table, @Nullable TableDefinition types) {
         String known = types == null ? null : types.topic();
         return known == null ? Changes.tableTopic(table) : known;

@@ -33,7 +33,7 @@ public final class BuiltIn {
 
     private BuiltIn() {}
 
-    /** What stands for a lease that an operator has ended. */
+    /** The number that stands for a lease after an operator has ended it. */
     public static long revoked(long lease) {
         return -Math.abs(lease);
     }
@@ -171,7 +171,7 @@ public final class BuiltIn {
         /** A worker begins the cause with this tag if an event holds up more than its own key. */
         public static final String HOLDS_UP = "[holds-up] ";
 
-        /** The beginning of the cause if it holds up the handover of its consumer. */
+        /** The beginning of the cause if an effect holds up the handover of its consumer. */
         public static final String HOLDS_UP_HANDOVER = HOLDS_UP + "The handover";
 
         private static final int CAUSE_LENGTH = 300;

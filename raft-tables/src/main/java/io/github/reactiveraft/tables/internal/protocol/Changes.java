@@ -58,7 +58,7 @@ public final class Changes {
         return rest;
     }
 
-    /** Each member makes this for each write, so it fills one array of the right size. */
+    /** The JSON of a change up to its value. It fills one array of the right size, as it runs for each write. */
     private static byte[] start(String topic, long number, byte[] keyLabel, byte[] key, byte[] valueLabel) {
         byte[] name = Json.utf8(topic);
         int length = TOPIC.length + name.length + NUMBER.length + keyLabel.length + key.length + valueLabel.length;

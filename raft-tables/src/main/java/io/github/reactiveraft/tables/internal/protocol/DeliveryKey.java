@@ -16,7 +16,7 @@ public record DeliveryKey(String source, long number, String key) {
     private static final Pattern ID =
             Pattern.compile("(?s)([\\p{L}\\p{N}_$-]+?-1\\d{16})(0[1-9]|1[0-8])-(\\d{1,18})-(\\d+).*");
 
-    /** Null for any other key. */
+    /** Finds the id of a delivery in an idempotency key; null if there is none. */
     public static @Nullable DeliveryKey parse(String key) {
         Matcher id = ID.matcher(key);
         if (!id.matches() || id.group(4).length() < Integer.parseInt(id.group(2))) {

@@ -1,9 +1,10 @@
 package io.github.reactiveraft.tables.internal.protocol;
 
 /**
- * How far an event may overtake unfinished ones. That is a part of its delivery's id, so every group that gets the id
- * as a key knows which older keys it may unpin, whoever sends it. Workers of all releases put the event's index into
- * the id, so the digits above any real index say how often {@link BuiltIn#DELIVERY_WINDOW} is doubled.
+ * The window of an event: how far it may overtake unfinished events. The window is encoded in the delivery's id, so
+ * every group that gets the id as a key knows which older keys it may unpin, whoever sends it. Workers of all releases
+ * put the event's index into the id, so the index carries the window: its digits above any real index say how often
+ * {@link BuiltIn#DELIVERY_WINDOW} is doubled.
  */
 public final class DeliveryWindow {
 
@@ -12,7 +13,7 @@ public final class DeliveryWindow {
 
     private DeliveryWindow() {}
 
-    /** The index for a new event that may overtake all events that wait, of which the oldest is so far away. */
+    /** Encodes a window in a new event's index that exceeds its distance from the oldest event that waits. */
     public static long indexToPass(long index, long distance) {
         long widened = index;
         while (of(widened) <= distance && widened / DOUBLING < MOST_DOUBLINGS) {
@@ -21,7 +22,7 @@ public final class DeliveryWindow {
         return widened;
     }
 
-    /** An event with this index is delivered only while its distance from the oldest unfinished one is less. */
+    /** The window in an event's index. The event is delivered only if the oldest unfinished one is nearer than that. */
     public static long of(long index) {
         return (long) BuiltIn.DELIVERY_WINDOW << Math.min(index / DOUBLING, MOST_DOUBLINGS);
     }

@@ -24,7 +24,7 @@ public record Import(
         Optional<Growth> dryRun)
         implements Command<Import.Answer> {
 
-    /** Other commands wait for a batch, so it is small. */
+    /** The most rows in one import command. The limit is low, because other commands wait while one runs. */
     public static final int MAX_ROWS = 1_000;
 
     public Import {

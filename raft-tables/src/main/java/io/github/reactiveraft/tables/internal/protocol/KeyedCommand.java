@@ -73,7 +73,7 @@ public record KeyedCommand(@Nullable String key, byte[] command, KeyOptions opti
         return Json.hasTag(message, NAME);
     }
 
-    /** Judges a message by its first bytes. If they do not have a whole name, it may be this one. */
+    /** Whether a message that begins with these bytes may have an idempotency key. True if they end within its name. */
     public static boolean mayHaveKey(byte[] start) {
         try {
             return hasKey(start);
@@ -95,7 +95,7 @@ public record KeyedCommand(@Nullable String key, byte[] command, KeyOptions opti
                                 Json.utf8("}}")));
     }
 
-    /** Those that are set, each after a comma. */
+    /** The JSON fields of the options that are set, each after a comma. */
     private byte[] optionFields() {
         if (options.equals(KeyOptions.NONE)) {
             return new byte[0];

@@ -50,13 +50,14 @@ public final class Outcomes {
         return rejected(why, FailureReason.UNSPECIFIED);
     }
 
-    /** Likewise, with the message and the reason of an exception. */
+    /** A rejection with the message and the reason of an exception. */
     public static JsonMessage rejected(RuntimeException failure) {
         return rejected(String.valueOf(failure.getMessage()), FailureReason.of(failure));
     }
 
     /**
-     * Likewise. Clients in other languages expect one field, so the reason is added only if the words suggest another.
+     * A rejection. Other languages' clients expect one field, so a reason is added only if the text implies another
+     * reason.
      */
     public static JsonMessage rejected(String why, FailureReason reason) {
         String more = ReleasedTexts.reasonOf("", why) == reason ? "" : ",\"reason\":\"" + reason + "\"";

@@ -67,8 +67,9 @@ final class CommandRun<S> implements CommandContext<S> {
     }
 
     /**
-     * A caller's input can exceed a limit, and must not stop the cluster. All else is a mistake of the handler. If that
-     * were rejected too, the release that fixes it would execute the command when it replays the log.
+     * Rejects a command whose output exceeds a limit, because a caller's input must not stop the cluster. Any other
+     * invalid value is a mistake of the handler, and throws. If that were rejected too, the release that fixes the
+     * handler would execute the command when it replays the log.
      */
     private static ServiceMessage unstorable(InvalidValueException invalid) {
         if (invalid.isBeyondLimit()) {
@@ -93,7 +94,7 @@ final class CommandRun<S> implements CommandContext<S> {
         return changes;
     }
 
-    /** The fields of a reason that is not in the schema could differ between the releases of the members. */
+    /** The outcome of a refusal. A reason outside the schema loses its fields, which could differ between releases. */
     private ServiceMessage refused(Refusal refusal) {
         RecordType type = definition.refusals().get(refusal.type());
         if (type != null && before.schema().has(RecordDefinition.REFUSAL + type.name())) {

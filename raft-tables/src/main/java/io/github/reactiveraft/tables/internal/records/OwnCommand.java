@@ -8,7 +8,7 @@ import java.util.Map;
 sealed interface OwnCommand extends Command<Void> {
 
     /**
-     * The first command of a cluster. It tells later releases, which replay the log, what the first one has begun with.
+     * The first command of a cluster. It records the initial schema and state for later releases that replay the log.
      *
      * @param snapshot the first schema and state, as {@link StateCodec} writes them
      */

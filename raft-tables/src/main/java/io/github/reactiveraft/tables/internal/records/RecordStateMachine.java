@@ -75,7 +75,7 @@ public final class RecordStateMachine<S> extends SimpleStateMachine<State<S>, Co
                 new RequestCodec<>(
                         Command.class,
                         Stream.concat(signatures(definition.commands()), own).toList(),
-                        // The log gets the bytes that a client has sent, while validate sees only the record.
+                        // Commands are decoded as replicas will read them, because the log gets the client's bytes.
                         Scope.STRICT.in(Scope.Form.REPLICATED)),
                 new RequestCodec<>(Query.class, signatures(definition.queries()).toList(), Scope.STRICT),
                 new OwnCommand.Start(Json.text(states.encode(first))),
@@ -95,7 +95,7 @@ public final class RecordStateMachine<S> extends SimpleStateMachine<State<S>, Co
     @Override
     public ServiceMessage apply(Command<?> command, ApplyContext<ServiceMessage> context) {
         if (command instanceof OwnCommand.Start start) {
-            // Each new leader submits it until it is applied, so it may come twice.
+            // Each new leader submits Start until it is applied, so only the first one counts.
             if (!state().isStarted()) {
                 update(release.states().decode(ByteBuffer.wrap(Json.utf8(start.snapshot()))));
             }
@@ -176,7 +176,7 @@ public final class RecordStateMachine<S> extends SimpleStateMachine<State<S>, Co
                         .flatMap(command -> timer.due().apply(state.value()).map(at -> new Wakeup<>(at, command))));
     }
 
-    /** A wakeup is not validated, so it must leave out what older members cannot read. Empty if it has to wait. */
+    /** A wakeup's command without the fields that older members cannot read; empty if it must wait for the upgrade. */
     private Optional<Command<?>> inForce(Command<?> command, RecordSchema schema) {
         if (schema.isComplete()) {
             return Optional.of(command);

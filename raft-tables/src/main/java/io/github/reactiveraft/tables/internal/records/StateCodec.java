@@ -76,9 +76,9 @@ final class StateCodec<S> implements Codec<StateCodec.State<S>> {
         Map<String, String> all = new TreeMap<>(state.schema().elements());
         all.putAll(elements);
         RecordSchema schema = RecordSchema.of(all, own);
-        // The same switch may be applied twice.
+        // The revision grows only if something is added, because the same switch may be applied twice.
         long revision = state.revision() + (all.equals(state.schema().elements()) ? 0 : 1);
-        // Its sets must now tell elements apart by the new fields too.
+        // The whole state is frozen anew, because its sets must now tell elements apart by the new fields too.
         return new State<>(schema, freeze(schema, state.value(), null), revision);
     }
 

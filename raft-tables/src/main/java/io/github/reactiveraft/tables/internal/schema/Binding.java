@@ -143,7 +143,7 @@ public final class Binding {
         return conflicts;
     }
 
-    /** Empty unless only a release that is not in force needs the element. */
+    /** Advice on how to drop an element that only a release which is not in force needs; else an empty text. */
     private String howToFree(String name) {
         TypeUses uses = new TypeUses(schema.stored());
         List<String> users = schema.stored().keySet().stream()
@@ -204,7 +204,7 @@ public final class Binding {
 
     /** The schema without an element that is {@link #isLeftOver left over}; empty if that cannot be dropped. */
     public Optional<Schema> without(String element) {
-        // Rows may depend on what a feature, a migration or an index has done.
+        // Features, migrations and unique indexes cannot be dropped, because rows may depend on what they have done.
         return !isLeftOver(element) || element.startsWith("feature ") || element.startsWith("unique ")
                 ? Optional.empty()
                 : Optional.of(schema.withoutAddition(element, definition.all().keySet()))

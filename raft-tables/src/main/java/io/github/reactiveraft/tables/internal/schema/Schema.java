@@ -85,7 +85,7 @@ public record Schema(
         return new Schema(revision, elements, retired, quota, additions, Optional.of(names), keyRetentionMillis);
     }
 
-    /** Whether the release before the last switch still runs. It could not read a field that has become optional. */
+    /** Whether the release before the last switch could still run. It could not if a field has become optional. */
     public boolean isRevocable() {
         Set<String> added = revocable.orElse(Set.of());
         return !added.isEmpty()
@@ -115,8 +115,8 @@ public record Schema(
     }
 
     /**
-     * Without an addition, unless something else needs it. A table takes its unique indexes with it, and each element
-     * the types that nothing uses any more.
+     * This schema without an added element, unless something else needs it. The unique indexes of a removed table are
+     * removed too, and so are the types that nothing uses any more.
      *
      * @param kept elements that stay in any case
      */

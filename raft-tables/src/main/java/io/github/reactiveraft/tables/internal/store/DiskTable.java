@@ -83,12 +83,12 @@ public final class DiskTable implements TableData {
         target.put(layout.emptyRangesKey(), store.empty().encode());
     }
 
-    /** Forgets the ranges that scans skip, because removed keys are their bounds. That only costs time. */
+    /** Forgets the empty ranges that scans skip, because their bounds are removed keys. Scans only become slower. */
     public void forgetRemovedKeys() {
         store.forgetEmptyRanges();
     }
 
-    /** Removes such ranges from a store. It reads the last key of each table, because a dropped one is never opened. */
+    /** Removes the saved empty ranges of all tables. It finds the tables by their keys, to include dropped ones. */
     public static void removeSavedRanges(KeyValueStore store) {
         for (var last = store.scan(KeyRange.ALL, true); last.hasNext(); ) {
             String key = new String(last.next().getKey(), StandardCharsets.UTF_8);

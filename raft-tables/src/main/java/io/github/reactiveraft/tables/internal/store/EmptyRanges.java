@@ -82,7 +82,7 @@ record EmptyRanges(TreePMap<byte[], Gap> gaps) {
     /** The ranges after a scan has found no key from the start of one to the end of another. */
     EmptyRanges joined(byte[] from, byte[] before, long stamp) {
         if (gaps.isEmpty()) {
-            // They were forgotten during the scan.
+            // An erasure has dropped all ranges during the scan, so there is nothing to join.
             return this;
         }
         byte[] start = Objects.requireNonNull(upTo(from)).from();

@@ -12,7 +12,7 @@ final class NodeKeys<K> {
     private final Object[] keys;
     private final long[] heads;
 
-    /** All keys have at least so much in common, and the heads begin after it. */
+    /** The length of a prefix that all keys have in common. The heads begin after it. */
     private final int prefixLength;
 
     private NodeKeys(SortOrder<K> order, Object[] keys, long[] heads, int prefixLength) {
@@ -22,7 +22,7 @@ final class NodeKeys<K> {
         this.prefixLength = prefixLength;
     }
 
-    /** Reads every key. The other methods avoid that where they can, because each may miss the processor's cache. */
+    /** Computes the heads by reading every key. Other methods avoid that, as each read may be a cache miss. */
     @SuppressWarnings("unchecked") // The array holds only keys.
     static <K> NodeKeys<K> of(SortOrder<K> order, Object[] sorted) {
         int prefixLength = sorted.length == 0 ? 0 : order.sharedLength((K) sorted[0], (K) sorted[sorted.length - 1]);
@@ -45,14 +45,14 @@ final class NodeKeys<K> {
     /** Answers as {@link Arrays#binarySearch(Object[], Object)} does. */
     int search(K key) {
         int found = searchByHeads(key);
-        // A key that was found has the prefix, so reading another key is often not necessary.
+        // The result is right if the key has the common prefix. Any other key sorts before or after all keys.
         if (found >= 0 || hasPrefix(key)) {
             return found;
         }
         return keys.length == 0 || order.compare(key, get(0)) < 0 ? -1 : -keys.length - 1;
     }
 
-    /** The gap that it names is right only for a key that has the prefix. */
+    /** A binary search by heads. Its insertion point is right only for a key that has the common prefix. */
     private int searchByHeads(K key) {
         long head = order.head(key, prefixLength);
         int low = 0;
@@ -75,7 +75,7 @@ final class NodeKeys<K> {
         return keys.length > 0 && (prefixLength == 0 || order.sharedLength(get(0), key) >= prefixLength);
     }
 
-    /** Even an equal key takes the place of the present one, which would otherwise keep a replaced row in memory. */
+    /** A copy with this key at a position. Even an equal key is replaced, as it could keep an old row in memory. */
     NodeKeys<K> replaced(int position, K key) {
         if (keys[position] == key) {
             return this;

@@ -19,7 +19,7 @@ public sealed interface TableData permits HeapTable, DiskTable {
         @Nullable
         StoredRow row();
 
-        /** The table with another row of this key, or for null without one. */
+        /** Returns the table with another row under this key, or, for null, without a row there. */
         TableData replace(@Nullable StoredRow next);
     }
 

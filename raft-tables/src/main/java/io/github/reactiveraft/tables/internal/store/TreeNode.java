@@ -13,20 +13,20 @@ final class TreeNode<K, V> {
 
     private static final int POSITION_BITS = 5;
 
-    /** The position after the last item must fit into a path too. */
+    /** The most items in a node. It leaves room in a path for the position after the last item. */
     private static final int MOST_ITEMS = (1 << POSITION_BITS) - 1;
 
-    /** For all nodes but the root. So a tree whose size is an int has at most 11 levels, and a path fits a long. */
+    /** The fewest items in a node other than the root. So a tree has at most 11 levels, and a path fits into a long. */
     private static final int LEAST_ITEMS = 8;
 
     final NodeKeys<K> keys;
 
-    /** The number of values in and below it. */
+    /** The number of values in and below this node. */
     final int size;
 
     private final Object[] items;
 
-    /** It is 0 for a leaf. */
+    /** The number of levels below this node; 0 for a leaf. */
     private final int height;
 
     private TreeNode(NodeKeys<K> keys, Object[] items, int size, int height) {
@@ -114,7 +114,7 @@ final class TreeNode<K, V> {
         return !isLeaf() && items.length == 1 ? child(0) : this;
     }
 
-    /** Splits the child if it is too wide. */
+    /** A copy with another child at a position. The child is split in two if it is too wide. */
     private TreeNode<K, V> withChild(int position, TreeNode<K, V> child, int nextSize) {
         int width = child.items.length;
         if (width <= MOST_ITEMS) {

@@ -95,7 +95,7 @@ public final class TextFiles {
         return pasted.replaceAll("^" + PADDING + "|" + PADDING + "\\z", "");
     }
 
-    /** By the first four bytes. Without a mark, the zero bytes of the first character tell, as in RFC 4627 §3. */
+    /** Detects the encoding from a byte order mark, or else from the zeros in the first four bytes (RFC 4627 §3). */
     public static Charset charset(byte[] content) {
         String start = HexFormat.of().formatHex(content, 0, Math.min(4, content.length));
         if (start.matches("fffe0000|..000000")) {

@@ -43,7 +43,7 @@ final class BatchSender {
                 .then();
     }
 
-    /** The command has been executed, so a refusal of its repetition must not say that it was not. */
+    /** Turns a refusal into an unknown outcome, for a command that has run and is repeated only to fetch its result. */
     private static Throwable afterExecution(RequestBatcher.Item item, Throwable failure) {
         return item.request().ticket() != null && failure instanceof RaftException known && known.isDefinitelyNotDone()
                 ? new RaftException.OutcomeUnknown("The result could not be fetched: " + known.getMessage(), known)

@@ -177,9 +177,8 @@ public final class ClientConnections {
     }
 
     /**
-     * Sends a request. A connection that has brought no answer yet gets a quick question before a large request. On a
-     * slow link, a later one would wait behind the request, so the member would seem silent and the request be
-     * repeated.
+     * Sends a request. If it is large and the connection has brought no answer yet, a small probe goes first. On a slow
+     * link, a later probe would wait behind the request, so the member would seem silent, and the request be repeated.
      */
     Mono<Payload> send(PeerLink.Open open, Payload request) {
         if (!open.hasAnswered() && request.data().readableBytes() > SMALL_REQUEST_BYTES) {

@@ -87,9 +87,7 @@ final class OperatorCalls {
                         .onErrorMap(failure -> failed(target, operation, failure))));
     }
 
-    /**
-     * Nothing is sent ahead for a subscriber that has asked only for the header, as one may that begins many backups.
-     */
+    /** Requests a backup's data only when the subscriber asks for more than the header, as it may open many backups. */
     private static Flux<Bytes> restOnDemand(Signal<? extends Bytes> header, Flux<Bytes> all) {
         Mono<Bytes> demand = Mono.create(sink -> sink.onRequest(count -> sink.success()));
         return Flux.concat(Mono.justOrEmpty(header.get()), demand, all.skip(1).limitRate(BACKUP_DEMAND));

@@ -131,7 +131,7 @@ final class RequestBatcher {
                 Item item = new Item(request, actual);
                 actual.onSubscribe(item);
                 if (OwnSession.isMarked(actual.currentContext())) {
-                    // A batch is answered as a whole, and may wait here behind others.
+                    // A worker's request goes alone, as a batch is answered as a whole, and may wait behind others.
                     sender.apply(RequestBatcher.this, List.of(item)).subscribe();
                 } else if (add(item)) {
                     sendAll();

@@ -19,7 +19,7 @@ public final class SharedConnector implements GroupConnector {
     private final ClientSettings settings;
     private final ClientConnections connections;
 
-    /** By their numbers, so that the order in which they are closed is the same in every run. */
+    /** The open clients by their numbers, so that they are closed in the same order in every run. */
     private final Map<Long, RaftClient<?, ?, ?>> open = new ConcurrentHashMap<>();
 
     private final ClientBudget budget;

@@ -12,9 +12,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The ordinary lane of a {@link FrameQueue}. The fragments of large payloads alternate with all other frames. Each
- * group has a line, in which its requests wait behind its large ones, and the lines take turns. Large payloads without
- * a group share one line, and hold no small ones up.
+ * The frames of a {@link FrameQueue} that have no priority. The fragments of large payloads alternate with all other
+ * frames. Each group has a line, in which its requests wait behind its large ones, and the lines take turns. Large
+ * payloads without a group share one line, and hold no small ones up.
  */
 final class BulkFrames {
 
@@ -38,16 +38,17 @@ final class BulkFrames {
     /**
      * The frames of one stream.
      *
-     * @param unfragmentedBefore earlier frames of its stream or group may be among the unfragmented up to this count
+     * @param unfragmentedBefore the stream waits until so many unfragmented frames have been taken, because earlier
+     *     frames of its own or of its group may be among them
      */
     private record Stream(int id, boolean isLarge, long unfragmentedBefore, Deque<ByteBuf> frames) {}
 
-    /** Its first stream is a large one. */
+    /** The streams of one group that wait in their order. The first one always has a large payload. */
     private static final class Line {
 
         private final String group;
         private final Deque<Stream> waiting = new ArrayDeque<>();
-        /** Small requests that have left this line are among the unfragmented frames up to this count. */
+        /** The line waits until so many unfragmented frames are taken, as its own small requests are among them. */
         private long unfragmentedBefore;
 
         private long lastTurn;
@@ -96,7 +97,7 @@ final class BulkFrames {
         return !lines.isEmpty();
     }
 
-    /** Returns a fragment after as many bytes of other frames as it has itself, or if there are no others. */
+    /** The next frame, or null. A fragment goes after as many bytes of other frames as it has, or if none wait. */
     @Nullable
     ByteBuf poll() {
         Line line = lines.isEmpty() ? null : nextLine();

@@ -61,8 +61,7 @@ public record Connector(
         HostResolver names = new HostResolver();
         TcpClient tcp = customizer
                 .apply(TcpClient.newConnection()
-                        // First, or runOn() would make a DNS resolver, which Reactor Netty keeps for ever with its
-                        // loops.
+                        // The resolver is set first, or runOn() would make a DNS resolver that is never freed.
                         .resolver(names)
                         .runOn(loops.resources())
                         .remoteAddress(endpoint::address)

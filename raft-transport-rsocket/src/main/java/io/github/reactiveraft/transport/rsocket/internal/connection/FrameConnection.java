@@ -46,7 +46,7 @@ public final class FrameConnection implements DuplexConnection {
     private static final long PAUSE_BYTES = 1024 * 1024;
     private static final long MAX_QUEUED_BYTES = 64 * PAUSE_BYTES;
 
-    /** Higher, because a member's votes and pings are not read during a pause either. */
+    /** The unsent bytes at which reading from a member pauses. It is high, as a pause also stops votes and pings. */
     private static final long MEMBER_PAUSE_BYTES = 32 * PAUSE_BYTES;
 
     private final Connection connection;
@@ -101,7 +101,7 @@ public final class FrameConnection implements DuplexConnection {
         return accepted(connection, payloadBytes, budget, MonotonicClock::nanos);
     }
 
-    /** Likewise, with the clock that tells when a request has stalled. */
+    /** A connection that the other side opened, with the clock that tells when a request has stalled. */
     public static FrameConnection accepted(
             Connection connection, int payloadBytes, MemoryBudget budget, LongSupplier nanos) {
         RequestAdmission admission = new RequestAdmission(budget, maxPartialBytes(payloadBytes), nanos);

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class FrameQueue {
 
     /**
-     * After so many bytes of control frames, a bulk frame has its turn: a flood of small answers must not stop those.
+     * After so many bytes of control frames, a bulk frame has its turn, so that small answers cannot starve bulk data.
      */
     private static final int CONTROL_TURN_BYTES = WireFormat.MAX_FRAGMENT_BYTES;
 

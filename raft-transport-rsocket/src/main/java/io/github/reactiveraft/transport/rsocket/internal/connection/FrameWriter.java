@@ -90,7 +90,7 @@ final class FrameWriter {
         }
     }
 
-    /** Says what the following frames are. */
+    /** Sets the kind of traffic of the following frames, which decides which of them may overtake others. */
     void carries(Traffic kind) {
         traffic = kind;
     }

@@ -20,7 +20,7 @@ public final class OpenChannels {
 
     private static final int UNSENT_BYTES = 32 * 1024;
 
-    /** Where data in flight counts too. */
+    /** The send buffer if the system cannot limit unsent data alone. It is larger, as data in flight counts too. */
     private static final int SEND_BUFFER_BYTES = 256 * 1024;
 
     private final Set<Channel> open = ConcurrentHashMap.newKeySet();

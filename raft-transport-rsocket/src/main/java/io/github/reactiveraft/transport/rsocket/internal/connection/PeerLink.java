@@ -36,7 +36,7 @@ public final class PeerLink {
 
     private static final Logger LOG = LoggerFactory.getLogger(PeerLink.class);
 
-    /** Another program closes a connection at once. One that is silent for so long has reached a paused process. */
+    /** A connection that is unanswered for this long is blamed on a paused process. A wrong program closes at once. */
     private static final Duration LONG_SILENCE = Duration.ofSeconds(20);
 
     private final String name;

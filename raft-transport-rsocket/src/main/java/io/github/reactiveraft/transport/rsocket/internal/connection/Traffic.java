@@ -23,7 +23,7 @@ enum Traffic {
                 : beginsMemberRequest(frame) && RequestLanes.isControl(RequestResponseFrameCodec.data(frame));
     }
 
-    /** The group among whose requests this one keeps its place; empty if there is none. */
+    /** The group among whose requests this frame must keep its place; empty if there is none. */
     String groupOf(ByteBuf frame) {
         return beginsMemberRequest(frame) ? RequestLanes.orderedGroupOf(RequestResponseFrameCodec.data(frame)) : "";
     }

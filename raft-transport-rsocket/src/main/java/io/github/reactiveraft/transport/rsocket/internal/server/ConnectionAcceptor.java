@@ -34,7 +34,7 @@ public final class ConnectionAcceptor {
     private static final List<String> SETUP_MIMES =
             List.of(ClientRequest.SETUP_MIME, WireFormat.MEMBER_MIME, LegacyCaller.MIME);
 
-    /** RSocket would measure this on a global scheduler, so the connection has a timeout of its own. */
+    /** Turns off RSocket's timeout for the first frame, which uses a global scheduler. The connection has its own. */
     private static final Duration NEVER = Duration.ofDays(36_500);
 
     private final LocalNode local;
@@ -88,7 +88,7 @@ public final class ConnectionAcceptor {
                 .maxTimeToFirstFrame(NEVER)
                 .asConnectionAcceptor(FrameConnection.frameBytes(WireFormat.PAYLOAD_BYTES))
                 .apply(frames)
-                // RSocket sends the refusal, and closes the connection after that.
+                // A rejected setup is ignored here, because RSocket sends the refusal, and only then closes.
                 .onErrorComplete(RejectedSetupException.class)
                 .then(Mono.<Void>never())
                 .subscribe(connection.disposeSubscriber());

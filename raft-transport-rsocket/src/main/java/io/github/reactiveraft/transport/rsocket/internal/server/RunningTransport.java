@@ -70,7 +70,7 @@ public final class RunningTransport {
                 new AcceptedConnections(settings.serverLimits().connections());
         this.acceptor = new ConnectionAcceptor(
                 local, handler, this::addressOf, settings.serverLimits().budget(), MonotonicClock::nanos);
-        // A machine that is down is noticed as soon with TLS as without it.
+        // With TLS, TCP gets a timeout of its own, so that the time for handshakes does not hide a dead machine.
         UnaryOperator<TcpClient> tcp = connectionAuthorizer == null
                 ? settings.client()
                 : Connector.withTcpTimeout(settings.connectTimeout(), settings.client());

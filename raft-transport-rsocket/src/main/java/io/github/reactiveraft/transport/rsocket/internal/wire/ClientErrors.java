@@ -37,10 +37,10 @@ public final class ClientErrors {
         return new ApplicationErrorException(text(failure, withReason));
     }
 
-    /** Only a client that has asked for reasons may get one: any other would not know the code. */
+    /** The text of an error. Only a client that has asked for a reason may get one: others could not parse it. */
     public static String text(RaftException failure, boolean withReason) {
         if (withReason && failure instanceof RaftException.Overloaded) {
-            // Overloads come in floods, so their words are not searched.
+            // The reason is not derived from the message here, because that is slow and overloads come in floods.
             FailureReason reason = FailureReason.of(failure);
             return text(
                     "OVERLOADED:" + (reason == FailureReason.LONG_WAIT ? reason.name() : LegacyOverload.KEEP_TICKET),

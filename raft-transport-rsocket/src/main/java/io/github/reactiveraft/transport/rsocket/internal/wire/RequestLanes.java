@@ -10,7 +10,7 @@ public final class RequestLanes {
 
     private RequestLanes() {}
 
-    /** Whether it is a vote, a heartbeat or another request that carries no bulk data, and must not wait for any. */
+    /** Whether the request has no bulk data and must not wait for any, like a vote or a heartbeat. */
     public static boolean isControl(ByteBuf request) {
         return switch (typeOf(request)) {
             case WireFormat.PRE_VOTE,
