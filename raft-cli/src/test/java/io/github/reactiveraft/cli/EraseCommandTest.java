@@ -57,10 +57,10 @@ class EraseCommandTest extends HostFixture {
     private volatile Mono<Void> beforeSnapshot = Mono.empty();
     private volatile Map<String, Long> figures = Map.of();
 
-    private final class Staged extends ForwardingStateMachine<String, String, String> {
+    private final class Staged extends ForwardingStateMachine<ServiceMessage, ServiceMessage, ServiceMessage> {
 
         Staged() {
-            super(new Echo());
+            super(parrot.machine());
         }
 
         @Override

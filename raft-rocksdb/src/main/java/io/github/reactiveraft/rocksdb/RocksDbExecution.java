@@ -47,11 +47,6 @@ record RocksDbExecution(LeaderExecution execution, StoredState<?, ?> state, Supp
     }
 
     @Override
-    public boolean isEmptyResult(Object result) {
-        return DataCheck.of(execution).isEmptyResult(result);
-    }
-
-    @Override
     public boolean isRolledBack() {
         return execution.isRolledBack();
     }

@@ -22,6 +22,7 @@ public final class ClientSessions {
     /** The cluster has opened a session with this number. */
     public synchronized void onOpened(long id) {
         OpenSession session = new OpenSession(id, window);
+        all.removeIf(OpenSession::isOver);
         all.add(session);
         current = session;
     }

@@ -3,7 +3,10 @@ package io.github.reactiveraft.api.internal;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Tells a node what only the state machine knows about its data. The leader execution of a service implements this. */
+/**
+ * Tells that a log is that of another kind of state machine, where no single entry can. The leader execution of a
+ * service implements this.
+ */
 public interface DataCheck {
 
     /**
@@ -11,11 +14,6 @@ public interface DataCheck {
      * node takes no snapshot meanwhile, and stops if this still holds when it has applied the whole log.
      */
     Optional<String> foreignData();
-
-    /** Whether a result says only that its command has run, so that an erasure need not list it as a copy. */
-    default boolean isEmptyResult(Object result) {
-        return false;
-    }
 
     /** The object itself if it has this method, and otherwise a check that finds nothing. */
     static DataCheck of(@Nullable Object execution) {

@@ -16,6 +16,7 @@ public final class HeldTicket {
 
     private boolean isWaiting;
     private boolean isReleased;
+    private boolean endsSession;
     private volatile boolean needsOwnSession;
 
     private record Taken(ClientSessions sessions, OpenSession session, Ticket ticket) {}
@@ -24,6 +25,7 @@ public final class HeldTicket {
      * The ticket for the next attempt; null if a session has to be opened first.
      *
      * @throws RaftException.Overloaded if more commands are under way than a session can number
+     * @throws RaftException.Rejected if the command is to end a session, and none is open and idle
      */
     public synchronized @Nullable Ticket forAttemptIn(ClientSessions sessions) {
         if (taken != null && taken.sessions() == sessions) {
@@ -31,7 +33,7 @@ public final class HeldTicket {
         }
         giveBack();
         for (OpenSession session = sessions.current(); session != null; session = sessions.choose()) {
-            Ticket ticket = session.next();
+            Ticket ticket = endsSession ? session.last() : session.next();
             if (ticket != null) {
                 taken = new Taken(sessions, session, ticket);
                 if (isReleased) {
@@ -40,6 +42,12 @@ public final class HeldTicket {
                 }
                 return ticket;
             }
+            if (endsSession) {
+                break;
+            }
+        }
+        if (endsSession) {
+            throw new RaftException.Rejected("The client has no idle session that could be ended", null);
         }
         return null;
     }
@@ -82,6 +90,11 @@ public final class HeldTicket {
     /** Called before the first attempt of a command that is marked by {@code OwnSession}. */
     public void useOwnSession() {
         needsOwnSession = true;
+    }
+
+    /** Called before the first attempt of a command that {@code LastCommand} sends. */
+    public synchronized void endSession() {
+        endsSession = true;
     }
 
     public boolean needsOwnSession() {

@@ -41,6 +41,10 @@ final class OpenSession {
         return oldest > lastSequence;
     }
 
+    synchronized boolean isOver() {
+        return isOver;
+    }
+
     private boolean isFull() {
         return lastSequence - oldest >= window;
     }
@@ -60,6 +64,11 @@ final class OpenSession {
         }
         lastSequence++;
         return new Ticket(id, lastSequence, (int) (lastSequence - oldest));
+    }
+
+    /** Ends the session, and returns its last possible ticket; null if it has ended, or a ticket is still needed. */
+    synchronized @Nullable Ticket last() {
+        return isIdle() && end() ? new Ticket(id, Ticket.MAX_SEQUENCE, 0) : null;
     }
 
     /** The first attempt with a ticket has failed. */
@@ -85,7 +94,7 @@ final class OpenSession {
         return 1L << sequence % Long.SIZE;
     }
 
-    /** The replicas do not know it any more. Returns whether that is news. */
+    /** The session takes no more commands. Returns whether it was open until now. */
     synchronized boolean end() {
         boolean wasOpen = !isOver;
         isOver = true;

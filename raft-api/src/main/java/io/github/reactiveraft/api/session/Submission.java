@@ -182,6 +182,8 @@ public final class Submission<R> {
         private void begin(Submission<R> submission, Context context) {
             if (OwnSession.isMarked(context)) {
                 submission.ticket.useOwnSession();
+            } else if (LastCommand.isMarked(context)) {
+                submission.ticket.endSession();
             }
             try {
                 attempt.accept(submission, new AttemptSubscriber<>(submission, context));

@@ -194,6 +194,39 @@ class KeptTicketTest {
         assertThat(cluster.latest).isEqualTo(new Ticket(1, 2, 0));
     }
 
+    @Test
+    void lastCommandEndsTheSessionAndTheNextCommandOpensAnother() {
+        submitOthers(2);
+
+        sendLastCommand();
+        assertThat(cluster.latest).isEqualTo(new Ticket(1, Ticket.MAX_SEQUENCE, 0));
+
+        submitOthers(1);
+        assertThat(cluster.latest).isEqualTo(new Ticket(2, 1, 0));
+    }
+
+    @Test
+    void lastCommandOpensNoSession() {
+        sendLastCommand();
+
+        assertThat(cluster.sessionCount).isZero();
+        assertThat(cluster.latest).isNull();
+    }
+
+    @Test
+    void lastCommandLeavesASessionInWhichACommandWaits() {
+        submit(REFUSED);
+
+        sendLastCommand();
+
+        assertThat(cluster.latest).isEqualTo(new Ticket(1, 1, 0));
+        assertRunsOnceWhenTheRefusalsEnd();
+    }
+
+    private void sendLastCommand() {
+        assertThat(LastCommand.send(client, 0L, clock).toFuture()).isCompleted();
+    }
+
     private void assertRunsOnceWhenTheRefusalsEnd() {
         clock.advanceTimeBy(Duration.ofSeconds(2));
         assertThat(heard).isEmpty();

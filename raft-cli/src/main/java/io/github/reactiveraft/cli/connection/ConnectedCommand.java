@@ -12,6 +12,7 @@ import io.github.reactiveraft.api.host.GroupStatus;
 import io.github.reactiveraft.api.host.HostAdmin;
 import io.github.reactiveraft.api.host.HostClient;
 import io.github.reactiveraft.api.host.Placement;
+import io.github.reactiveraft.api.host.internal.CatalogClient;
 import io.github.reactiveraft.api.host.internal.SingleGroupClient;
 import io.github.reactiveraft.api.host.internal.SingleGroupReport;
 import io.github.reactiveraft.api.internal.FailureReason;
@@ -282,6 +283,9 @@ public abstract class ConnectedCommand extends ReportingCommand {
                     .blockOptional()
                     .map(now -> work.apply(new Hosts(client, catalog, now.getT2(), now.getT1(), clusterIdOf(catalog))));
         } finally {
+            if (client instanceof CatalogClient operator) {
+                operator.endSession().block();
+            }
             client.close().block();
         }
     }

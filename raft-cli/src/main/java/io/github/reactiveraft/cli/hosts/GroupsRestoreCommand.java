@@ -1,5 +1,6 @@
 package io.github.reactiveraft.cli.hosts;
 
+import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.host.GroupSpec;
 import io.github.reactiveraft.api.host.GroupStatus;
@@ -8,7 +9,9 @@ import io.github.reactiveraft.api.host.Placement;
 import io.github.reactiveraft.api.host.internal.CatalogCodecs;
 import io.github.reactiveraft.api.internal.FailureReason;
 import io.github.reactiveraft.api.session.Fields;
+import io.github.reactiveraft.api.session.LastCommand;
 import io.github.reactiveraft.api.session.LibraryFeature;
+import io.github.reactiveraft.api.session.SharedSchedulers;
 import io.github.reactiveraft.cli.backup.BackupManifest;
 import io.github.reactiveraft.cli.backup.WaitingWork;
 import io.github.reactiveraft.cli.connection.ClusterReport;
@@ -112,13 +115,14 @@ final class GroupsRestoreCommand extends HostClusterCommand {
                 .mainGroup()
                 .filter(main -> main.id().name().equals(name))
                 .isEmpty()) {
-            String refusal = await(hosts.client()
-                    .group(HostAdmin.CATALOG_GROUP, new CatalogCodecs())
-                    .submit(Fields.line(CatalogCodecs.MAKE_MAIN, name))
+            RaftClient<String, String, String> catalog =
+                    hosts.client().group(HostAdmin.CATALOG_GROUP, new CatalogCodecs());
+            String refusal = await(catalog.submit(Fields.line(CatalogCodecs.MAKE_MAIN, name))
                     .onErrorReturn(
                             RaftException.NewerVersion.class,
                             "Repeat this command when all hosts run, and allow feature level "
                                     + LibraryFeature.FORMER_NAMES.level()));
+            LastCommand.send(catalog, "", SharedSchedulers.timers()).block();
             if (!refusal.equals(CatalogCodecs.DONE)) {
                 tell(name + " is restored, but clients that name no group do not reach it. " + refusal);
                 return ExitCodes.REFUSED;

@@ -1,15 +1,21 @@
 package io.github.reactiveraft.cli.recipe;
 
 import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.session.LastCommand;
+import io.github.reactiveraft.api.session.SharedSchedulers;
 import io.github.reactiveraft.cli.connection.ConnectedCommand;
 import io.github.reactiveraft.cli.connection.Hosts;
 import io.github.reactiveraft.cli.report.ExitCodes;
 import io.github.reactiveraft.recipes.RecipeMachine;
 import io.github.reactiveraft.recipes.Recipes;
+import java.nio.ByteBuffer;
 import java.util.Optional;
 
 /** Works with a running cluster that serves the recipes. */
 public abstract class RecipeCommand extends ConnectedCommand {
+
+    /** The number of the recipes' command that has no components, and only lets time pass. */
+    private static final byte TICK = 4;
 
     /** Does the work, and returns the exit code. */
     abstract int run(Recipes recipes);
@@ -46,12 +52,18 @@ public abstract class RecipeCommand extends ConnectedCommand {
     }
 
     private int runOnGroup() {
-        return connected(new RecipeMachine(), client -> {
+        RecipeMachine codecs = new RecipeMachine();
+        return connected(codecs, client -> {
             Recipes recipes = configure(Recipes.builder(client)).build();
             try {
                 return run(checked(recipes));
             } finally {
                 recipes.close().block();
+                LastCommand.send(
+                                client,
+                                codecs.commandCodec().decode(ByteBuffer.wrap(new byte[] {TICK})),
+                                SharedSchedulers.timers())
+                        .block();
             }
         });
     }

@@ -12,6 +12,7 @@ import io.github.reactiveraft.cli.connection.Hosts;
 import io.github.reactiveraft.cli.json.Json;
 import io.github.reactiveraft.cli.report.ExitCodes;
 import io.github.reactiveraft.tables.ServiceMessage;
+import io.github.reactiveraft.tables.internal.client.ServiceSessions;
 import io.github.reactiveraft.transport.rsocket.internal.PrintableText;
 import java.time.Duration;
 import java.util.HashMap;
@@ -24,7 +25,6 @@ import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
-import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import tools.jackson.databind.util.RawValue;
 
@@ -35,12 +35,7 @@ public abstract class ServiceCommand extends ConnectedCommand {
 
     private static final Duration PAUSE = Duration.ofMillis(200);
 
-    /** No hold has the index 0. */
-    private static final ServiceMessage NO_EFFECT = ServiceMessage.of("{\"raft-release\":{\"hold\":0}}");
-
-    private static final Duration LAST_COMMAND_LIMIT = Duration.ofSeconds(3);
-
-    private final Set<RaftClient<?, ?, ?>> withResults = ConcurrentHashMap.newKeySet();
+    private final Set<RaftClient<?, ?, ?>> withSessions = ConcurrentHashMap.newKeySet();
     private boolean hasSeveral;
     private boolean mayLackOne;
 
@@ -59,7 +54,7 @@ public abstract class ServiceCommand extends ConnectedCommand {
         return connected(
                 group,
                 ServiceMessage.codecs(),
-                client -> droppingResults(List.of(client), () -> work.run(client, status(client))));
+                client -> endingSessions(List.of(client), () -> work.run(client, status(client))));
     }
 
     /**
@@ -94,7 +89,7 @@ public abstract class ServiceCommand extends ConnectedCommand {
                     .map(name -> connection.group(name, ServiceMessage.codecs()))
                     .toList();
             clients.forEach(ServiceCommand::status);
-            return droppingResults(clients, () -> work.applyAsInt(clients));
+            return endingSessions(clients, () -> work.applyAsInt(clients));
         };
         return onHosts(withClients, failure -> false).orElseThrow();
     }
@@ -102,29 +97,23 @@ public abstract class ServiceCommand extends ConnectedCommand {
     /** Sends a command, whose result the service will not keep when the work with this client is over. */
     protected final Mono<ServiceMessage> submit(
             RaftClient<ServiceMessage, ServiceMessage, ServiceMessage> client, ServiceMessage command) {
-        dropResultsLater(client);
+        endSessionLater(client);
         return client.submit(command);
     }
 
     /** For a client whose commands are sent by other code. */
-    protected final void dropResultsLater(RaftClient<?, ?, ?> client) {
-        withResults.add(client);
+    protected final void endSessionLater(RaftClient<?, ?, ?> client) {
+        withSessions.add(client);
     }
 
-    /**
-     * A session keeps its last result until its next command, and the log has no entry that ends a session. So each
-     * gets a last command without effect or data. If that fails, the result stays until the session times out.
-     */
-    private int droppingResults(
+    /** Does the work, and then ends the sessions of the clients that have sent commands. */
+    private int endingSessions(
             List<RaftClient<ServiceMessage, ServiceMessage, ServiceMessage>> clients, IntSupplier work) {
         try {
             return work.getAsInt();
         } finally {
-            Flux.fromIterable(clients)
-                    .filter(withResults::remove)
-                    .flatMap(client -> client.submit(NO_EFFECT).onErrorComplete(RaftException.class))
-                    .take(LAST_COMMAND_LIMIT, SharedSchedulers.timers())
-                    .blockLast();
+            ServiceSessions.end(clients.stream().filter(withSessions::remove).toList(), SharedSchedulers.timers())
+                    .block();
         }
     }
 

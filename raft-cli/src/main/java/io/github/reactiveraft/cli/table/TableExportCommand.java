@@ -126,7 +126,7 @@ final class TableExportCommand extends ServiceCommand {
                 return;
             }
             if (shards.size() > 1) {
-                shards.forEach(this::dropResultsLater);
+                shards.forEach(this::endSessionLater);
             }
             try (LiveBackups backups = new LiveBackups(shards)) {
                 backups.read(rows, byteCount -> tellProgress(rows, byteCount));

@@ -12,6 +12,7 @@ import io.github.reactiveraft.api.session.SharedSchedulers;
 import io.github.reactiveraft.core.Backups;
 import io.github.reactiveraft.core.backup.Backup;
 import io.github.reactiveraft.tables.ServiceMessage;
+import io.github.reactiveraft.tables.internal.client.ServiceSessions;
 import io.github.reactiveraft.tables.internal.client.ShardBackup;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -52,6 +53,7 @@ final class GroupAttempt {
     private final GroupsBackup.Listener listener;
     private final List<String> names;
     private final List<RaftClient<ServiceMessage, ServiceMessage, ServiceMessage>> clients;
+    private boolean hasSentHolds;
 
     /** Whether the shards are of one moment, and if not, why. */
     enum Moment {
@@ -92,6 +94,9 @@ final class GroupAttempt {
                 saveAlone(shard, isLocalAllowed);
             }
         } finally {
+            if (hasSentHolds) {
+                ServiceSessions.end(clients, SharedSchedulers.timers()).block();
+            }
             watch.dispose();
             close.block();
         }
@@ -162,6 +167,7 @@ final class GroupAttempt {
                         .doOnNext(backup -> held.put(shard, backup))
                         .map(Backup::index);
         boolean isOfOneMoment = false;
+        hasSentHolds = true;
         try {
             isOfOneMoment = await(ShardBackup.attempt(clients, save, isLast, SharedSchedulers.timers()));
         } finally {

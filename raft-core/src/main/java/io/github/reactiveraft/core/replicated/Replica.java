@@ -389,7 +389,7 @@ public final class Replica<C, R> {
     }
 
     public int sessionCount() {
-        return sessions.count();
+        return sessions.openCount();
     }
 
     /** The size of the results that the sessions keep. */
@@ -397,12 +397,12 @@ public final class Replica<C, R> {
         return sessions.replyBytes();
     }
 
-    /** How many sessions keep results with data, and when the last of them times out. */
+    /** How many open sessions keep results, and when the last of them times out. */
     public record StoredResults(int sessionCount, Instant expireAt) {}
 
     public StoredResults storedResults() {
         LongSummaryStatistics heard = sessions.oldestFirst().stream()
-                .filter(session -> session.replies().hasResultOtherThan(DataCheck.of(execution)::isEmptyResult))
+                .filter(session -> !session.isEnded() && session.replies().byteCount() > 0)
                 .mapToLong(Session::lastHeard)
                 .summaryStatistics();
         return heard.getCount() == 0

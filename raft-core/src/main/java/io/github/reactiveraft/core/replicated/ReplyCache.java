@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.BiConsumer;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,15 +39,6 @@ final class ReplyCache<R> {
     /** The total length of the encoded results. */
     long byteCount() {
         return byteCount;
-    }
-
-    /** Whether any kept result takes bytes, and is not empty according to the predicate. */
-    boolean hasResultOtherThan(Predicate<R> isEmpty) {
-        return ring.stream()
-                .anyMatch(reply -> reply != null
-                        && reply.byteCount() > 0
-                        && reply.result() != null
-                        && !isEmpty.test(reply.result()));
     }
 
     /** The client has the replies to all commands before this one. Ignored if it confirmed more already. */

@@ -1,5 +1,7 @@
 package io.github.reactiveraft.core.replicated;
 
+import io.github.reactiveraft.api.model.Ticket;
+
 /**
  * The session of one client.
  *
@@ -28,6 +30,11 @@ final class Session<R> {
 
     void touch(long now) {
         lastHeard = now;
+    }
+
+    /** Whether the client has used the last possible ticket, so that no further command can run in this session. */
+    boolean isEnded() {
+        return replies.unanswered() == Ticket.MAX_SEQUENCE;
     }
 
     ReplyCache<R> replies() {

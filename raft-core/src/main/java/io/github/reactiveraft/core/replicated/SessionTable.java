@@ -2,6 +2,7 @@ package io.github.reactiveraft.core.replicated;
 
 import io.github.reactiveraft.api.internal.Limit;
 import io.github.reactiveraft.api.internal.Tuning;
+import io.github.reactiveraft.api.model.Ticket;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,6 +30,9 @@ final class SessionTable<R> {
     /** Last in both orders already, if it is known: commands come in batches of one session. */
     private @Nullable Session<R> newest;
 
+    /** The sessions that their clients have ended. They keep their places until they time out, as all others do. */
+    private int endedCount;
+
     private long replyBytes;
     private long timeout;
     /** No session expires before this time. */
@@ -44,6 +48,11 @@ final class SessionTable<R> {
 
     int count() {
         return sessions.size();
+    }
+
+    /** The sessions in which a command can still run. */
+    int openCount() {
+        return sessions.size() - endedCount;
     }
 
     /** In milliseconds without a command. */
@@ -71,6 +80,7 @@ final class SessionTable<R> {
 
     private void removed(Session<R> session) {
         newest = null;
+        endedCount -= session.isEnded() ? 1 : 0;
         replyBytes -= session.replies().byteCount();
         withResults.remove(session.id());
     }
@@ -124,6 +134,7 @@ final class SessionTable<R> {
     /** The client has the replies to all commands before this one. */
     void forgetBefore(Session<R> session, long sequence) {
         long before = session.replies().byteCount();
+        endedCount += sequence == Ticket.MAX_SEQUENCE && !session.isEnded() ? 1 : 0;
         session.replies().forgetBefore(sequence);
         updateByteCount(session, before);
     }
@@ -159,6 +170,7 @@ final class SessionTable<R> {
     void restore(Session<R> session) {
         sessions.put(session.id(), session);
         newest = null;
+        endedCount += session.isEnded() ? 1 : 0;
         updateByteCount(session, 0);
         dropOldResults();
         nextExpiry = Long.MIN_VALUE;

@@ -18,6 +18,7 @@ import io.github.reactiveraft.api.host.Placement;
 import io.github.reactiveraft.api.internal.FailureReason;
 import io.github.reactiveraft.api.session.CloseHooks;
 import io.github.reactiveraft.api.session.GatewayClient;
+import io.github.reactiveraft.api.session.LastCommand;
 import io.github.reactiveraft.api.session.UnfinishedChange;
 import io.github.reactiveraft.api.session.UserCodeGuard;
 import io.github.reactiveraft.api.spi.GroupConnector;
@@ -75,6 +76,11 @@ public final class CatalogClient implements HostClient, HostAdmin {
     @Override
     public Mono<Void> close() {
         return afterHandOvers(Mono.defer(connector::close));
+    }
+
+    /** Ends the session of the operator's calls; see {@link LastCommand}. A command without lines changes nothing. */
+    public Mono<Void> endSession() {
+        return client.flatMap(open -> LastCommand.send(open, "", connector.timers()));
     }
 
     /** Closes something when the workers of all groups have handed over. */

@@ -116,11 +116,6 @@ final class ServiceExecution implements LeaderExecution, ServiceMarker, RoomChec
         return hasForeignCommand && isNew && !isSwitchedOn() ? Optional.of(FOREIGN_TEXT) : Optional.empty();
     }
 
-    @Override
-    public boolean isEmptyResult(Object result) {
-        return HandlerRunner.NO_RESULT.equals(result);
-    }
-
     boolean isSwitchedOn() {
         return version >= LibraryFeature.LOGGED_WRITES.version();
     }

@@ -48,7 +48,7 @@ public final class CatalogChange {
     }
 
     /**
-     * The catalog after a command, which has one line or more.
+     * The catalog after a command, which has one change on each line.
      *
      * @throws IllegalArgumentException with the reason, if a line is malformed or refused
      */
