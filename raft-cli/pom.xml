@@ -17,6 +17,8 @@
         <module.name>io.github.reactiveraft.cli</module.name>
         <main.class>io.github.reactiveraft.cli.RaftApp</main.class>
         <release.phase>none</release.phase>
+        <!-- The slow tests mostly wait for real hosts and their timeouts. -->
+        <test.forks>3</test.forks>
     </properties>
 
     <dependencies>
