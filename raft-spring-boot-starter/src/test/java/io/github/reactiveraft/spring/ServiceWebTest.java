@@ -55,10 +55,12 @@ class ServiceWebTest extends ApplicationFixture {
     @RestController
     record Routes(ServiceClient stock, ServerSentEvents events) {
 
+        // snippet: add
         @PostMapping("/add")
         Mono<Integer> add(@RequestBody Stock.Add add) {
             return stock.submit(add);
         }
+        // end
 
         @PostMapping("/add-all")
         Mono<Integer> addAll(@RequestBody Flux<Stock.Add> adds) {

@@ -61,6 +61,7 @@ public final class KvStateMachine implements StateMachine<KvCommand, KvQuery, Kv
         return before.isPresent() ? delete(before.get(), context) : unchanged(before);
     }
 
+    // snippet: put
     private KvOutput put(Put put, Optional<Item> before, ApplyContext<KvOutput> context) {
         long now = context.timestamp().toEpochMilli();
         long expiresAt =

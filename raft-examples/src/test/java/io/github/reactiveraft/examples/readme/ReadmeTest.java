@@ -137,7 +137,11 @@ class ReadmeTest {
         List<String> lines = Files.readAllLines(file);
         int start = indexOf(lines, "// snippet: " + name, 0) + 1;
         int end = indexOf(lines, "// end", start);
-        return String.join("\n", lines.subList(start, end)).stripIndent() + "\n";
+        // A region may end with another one.
+        List<String> code = lines.subList(start, end).stream()
+                .filter(line -> !line.strip().startsWith("// snippet: "))
+                .toList();
+        return String.join("\n", code).stripIndent() + "\n";
     }
 
     /** The imports of a file that a part of it takes, and an empty line behind them. */
