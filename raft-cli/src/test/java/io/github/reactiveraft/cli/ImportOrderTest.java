@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.cli.service.JsonText;
+import io.github.reactiveraft.processes.ChildProcess;
 import io.github.reactiveraft.tables.Service;
 import io.github.reactiveraft.tables.ServiceBuilder;
 import io.github.reactiveraft.tables.ServiceMessage;
@@ -13,11 +14,14 @@ import io.github.reactiveraft.tables.internal.json.TypeMapper;
 import io.github.reactiveraft.tables.internal.protocol.Import;
 import io.github.reactiveraft.tables.internal.protocol.Import.Verdict;
 import io.github.reactiveraft.tables.internal.protocol.Signature;
+import java.io.BufferedReader;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.lang.ProcessBuilder.Redirect;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -36,10 +40,12 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 /**
  * Compares an import into the group "actual" with the plainest way to get the same rows into the group "expected": one
- * request at a time, and all rows to each shard, which keeps its own.
+ * request at a time, and to each shard all rows that are left, of which it keeps its own.
  */
 @Timeout(300)
 @Tag("slow")
@@ -96,33 +102,21 @@ class ImportOrderTest extends HostFixture {
                 .contains("unique index", "the same key", "\"stoppedAtLine\":null")
                 .isEqualTo(importing("seats", rows, " --dry-run --max-bad-rows 999")
                         .out());
-        assertThat(importing("guests", badAtTheEnd, " --dry-run").out())
-                .contains("\"stoppedAtLine\":16001")
-                .isEqualTo(importing("guests", badAtTheEnd, " --dry-run --max-bad-rows 100")
-                        .out());
+        assertThat(importing("guests", badAtTheEnd, " --dry-run --max-bad-rows 2000")
+                        .out())
+                .contains("\"stoppedAtLine\":18001", "\"bad\":2500");
         assertThat(export("seats", "actual")).isEmpty();
     }
 
     @Test
-    void givenLimitOfBadRowsStopsAfterTheBatchThatExceedsIt() {
+    void limitOfBadRowsStopsAfterTheBatchThatExceedsIt() {
         create(1);
-        List<Import.Row> rows = guests(n -> n == 15_500);
-
-        Run run = importing("guests", rows, " --max-bad-rows 0");
-
-        assertThat(run.out()).contains("\"stoppedAtLine\":16001");
-        assertSame("guests", run, oneAtATime("guests", rows.subList(0, 16_000), false));
-    }
-
-    @Test
-    void defaultLimitOfBadRowsLeavesNoGapBeforeTheLineThatItNames() {
-        create(1);
-        List<Import.Row> rows = guests(n -> n > 12_000 && n < 12_200);
+        List<Import.Row> rows = guests(n -> n > 8_000 && n < 8_200);
 
         Run run = importing("guests", rows, "");
 
-        assertThat(count(run, "stoppedAtLine")).isEqualTo(15_001);
-        assertSame("guests", run, oneAtATime("guests", rows.subList(0, 15_000), false));
+        assertThat(count(run, "stoppedAtLine")).isEqualTo(9_001);
+        assertSame("guests", run, oneAtATime("guests", rows.subList(0, 9_000), false));
     }
 
     @Test
@@ -131,7 +125,7 @@ class ImportOrderTest extends HostFixture {
         create(1);
         List<Import.Row> rows = guests(n -> false);
 
-        Run run = importing("guests", rows, "");
+        Run run = importing("guests", rows, NO_LIMIT);
 
         int stopLine = oneAtATime("guests", rows, false).entrySet().stream()
                 .filter(line -> line.getValue() == Verdict.STOPPED)
@@ -143,14 +137,46 @@ class ImportOrderTest extends HostFixture {
         assertThat(written).hasSize(count(run, "inserted"));
         assertThat(new HashSet<>(export("guests", "expected")).containsAll(written))
                 .isTrue();
-        assertThat(written.stream()
-                        .filter(row ->
-                                Long.parseLong(new JsonText(row).field("key").text()) < stopLine))
-                .hasSize(stopLine - 1);
+        assertThat(written.stream().filter(row -> count(row, "key") < stopLine)).hasSize(stopLine - 1);
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void interruptionWithSeveralBatchesInFlightLosesNoRowAndCountsEach() throws IOException, InterruptedException {
+        create(1);
+        List<String> line = new ArrayList<>(List.of("-cp", System.getProperty("java.class.path")));
+        line.addAll(List.of((RaftApp.class.getName() + " table import guests - --group actual --json --timeout 60s"
+                        + " --cluster shop --seeds " + address(1) + NO_LIMIT)
+                .split(" ", -1)));
+        Process importing = new ProcessBuilder(ChildProcess.java("128m", line))
+                .redirectError(Redirect.DISCARD)
+                .start();
+        try (BufferedReader out = importing.inputReader(UTF_8)) {
+            // This returns when the last batches are in flight. The input stays open, so the import cannot end by
+            // itself.
+            importing.getOutputStream().write(lines(guests(n -> n == 8_500)));
+            importing.getOutputStream().flush();
+            assertThat(out.readLine()).startsWith("{\"line\":8500");
+
+            importing.toHandle().destroy();
+
+            assertThat(importing.waitFor()).isEqualTo(143);
+            String summary = Objects.requireNonNull(out.readLine());
+            List<Integer> keys = export("guests", "actual").stream()
+                    .map(row -> count(row, "key"))
+                    .toList();
+            int stopLine = count(summary, "stoppedAtLine");
+            assertThat(summary).contains("interrupted");
+            assertThat(keys.size() - count(summary, "inserted")).isBetween(0, count(summary, "unknown"));
+            assertThat(keys.stream().filter(key -> key < stopLine)).hasSize(stopLine - 2);
+        } finally {
+            importing.destroyForcibly();
+        }
     }
 
     @Test
     void lossOfALeaderChangesNoVerdict() {
+        electionTimeout = ABOVE_ANY_PAUSE;
         create(3);
         List<Import.Row> rows = seats(40);
         SortedMap<Integer, Verdict> expected = oneAtATime("seats", rows, false);
@@ -170,7 +196,6 @@ class ImportOrderTest extends HostFixture {
 
     private void create(int hostCount) {
         Service service = theatre.build();
-        electionTimeout = ABOVE_ANY_PAUSE;
         moreKinds = server -> server.kind("theatre", service::machineFor);
         bootstrap(hostCount);
         for (String group : List.of("actual", "expected")) {
@@ -235,6 +260,7 @@ class ImportOrderTest extends HostFixture {
         }
         for (int shard = 0; shard < SHARDS; shard++) {
             var client = first().group("expected." + shard + "of" + SHARDS, ServiceMessage.codecs());
+            lines.removeIf(line -> verdicts.getOrDefault(line, Verdict.OTHER_SHARD) != Verdict.OTHER_SHARD);
             Verdict last = Verdict.INSERTED;
             for (int done = 0; done < lines.size() && last != Verdict.STOPPED; ) {
                 List<Import.Row> batch = lines.subList(done, Math.min(lines.size(), done + Import.MAX_ROWS)).stream()
@@ -243,7 +269,7 @@ class ImportOrderTest extends HostFixture {
                 for (Import.Result result :
                         submit(client, new Import(table, batch, overwrites, false, Optional.empty()))) {
                     last = result.verdict();
-                    verdicts.merge(lines.get(done++), last, (old, now) -> old == Verdict.OTHER_SHARD ? now : old);
+                    verdicts.put(lines.get(done++), last);
                 }
             }
         }
@@ -284,8 +310,11 @@ class ImportOrderTest extends HostFixture {
     }
 
     private static int count(Run run, String field) {
-        String summary = run.out().lines().reduce((earlier, later) -> later).orElseThrow();
-        return Integer.parseInt(new JsonText(summary).field(field).text());
+        return count(run.out().lines().reduce((earlier, later) -> later).orElseThrow(), field);
+    }
+
+    private static int count(String json, String field) {
+        return Integer.parseInt(new JsonText(json).field(field).text());
     }
 
     private List<String> export(String table, String group) {

@@ -45,12 +45,7 @@ final class ImportRun {
     /** Why the rest of the file cannot be read. */
     private @Nullable String unreadable;
 
-    /** @param isStrict whether no batch may follow the one that exceeds it, not even one that is already in flight */
-    record BadRowLimit(long count, boolean isStrict) {}
-
-    /** @param badCount how many of its rows count as bad until it is finished */
-    private record Batch(
-            List<FileRow> rows, int charCount, long badCount, CompletableFuture<Optional<RaftException>> sent) {}
+    private record Batch(List<FileRow> rows, int charCount, CompletableFuture<Optional<RaftException>> sent) {}
 
     ImportRun(RowReader file, KeyLayout keys, RowSender sender, ImportTally tally, SeenHashes seen) {
         this.keys = keys;
@@ -67,21 +62,17 @@ final class ImportRun {
      * @param progress gets the number of rows so far, after each batch
      * @return the failure of the cluster that has stopped it
      */
-    Optional<RaftException> run(BadRowLimit limit, LongConsumer progress) throws IOException {
+    Optional<RaftException> run(long maxBadCount, LongConsumer progress) throws IOException {
         Optional<RaftException> failure = Optional.empty();
         long rowCount = 0;
         List<FileRow> next = nextBatch();
         while (!tally.isStopped() && !(next.isEmpty() && inFlight.isEmpty())) {
-            boolean hasTooManyBad = finishedCount > 0 && tally.badCount() > limit.count();
-            if (hasTooManyBad && (inFlight.isEmpty() || sender.isDryRun())) {
+            if (finishedCount > 0 && inFlight.isEmpty() && tally.badCount() > maxBadCount) {
                 tally.stop(
-                        (inFlight.isEmpty() ? next : inFlight.element().rows()).get(0).line,
-                        "More than " + limit.count() + " rows are bad: correct them, or raise --max-bad-rows");
-            } else if (!next.isEmpty() && hasRoom(limit)) {
-                long badCount = next.stream()
-                        .filter(row -> limit.isStrict() || row.result != null)
-                        .count();
-                inFlight.add(new Batch(next, FileRow.charCount(next), badCount, sender.send(next)));
+                        next.get(0).line,
+                        "More than " + maxBadCount + " rows are bad: correct them, or raise --max-bad-rows");
+            } else if (!next.isEmpty() && hasRoom(maxBadCount)) {
+                inFlight.add(new Batch(next, FileRow.charCount(next), sender.send(next)));
                 next = nextBatch();
             } else {
                 rowCount += inFlight.element().rows().size();
@@ -105,15 +96,16 @@ final class ImportRun {
     }
 
     /**
-     * Whether a further batch may be sent. An import that stops cannot call back what is in flight, so that is only a
-     * small share of what has gone well. A single shard takes one batch at a time anyway.
+     * Whether a further batch may be sent. An import that stops cannot call back what is in flight. So no batch follows
+     * one that may exceed the limit of bad rows, and those in flight are a small share of what has gone well. A single
+     * shard takes one batch at a time anyway.
      */
-    private boolean hasRoom(BadRowLimit limit) {
+    private boolean hasRoom(long maxBadCount) {
         int most = Math.min(MAX_BATCHES, Math.min(2 * sender.shardCount() - 1, finishedCount / FINISHED_PER_BATCH));
         return inFlight.isEmpty()
                 || (inFlight.size() < most
                         && inFlight.stream().mapToInt(Batch::charCount).sum() < MAX_CHARS
-                        && inFlight.stream().mapToLong(Batch::badCount).sum() <= limit.count() - tally.badCount());
+                        && tally.badCount() + (long) inFlight.size() * Import.MAX_ROWS <= maxBadCount);
     }
 
     private Optional<RaftException> finishOldest() throws IOException {

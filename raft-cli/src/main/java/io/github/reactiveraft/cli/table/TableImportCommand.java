@@ -22,14 +22,12 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -45,7 +43,6 @@ import reactor.core.publisher.Mono;
                 "A row has a key of up to 4 KiB and a value of up to 1 MiB of JSON, and takes up to 2,097,152 characters in the file. Exit code 1 means that some rows were not taken.")
 final class TableImportCommand extends ServiceCommand {
 
-    private static final long DEFAULT_BAD_ROWS = 100;
     private static final int PROGRESS_ROWS = 100_000;
     private static final int PROGRESS_BYTES = 32 << 20;
 
@@ -67,8 +64,9 @@ final class TableImportCommand extends ServiceCommand {
     @Option(
             names = "--max-bad-rows",
             paramLabel = "N",
-            description = "Stop soon after more than so many bad rows (default: " + DEFAULT_BAD_ROWS + ").")
-    private @Nullable Long maxBadCount;
+            defaultValue = "100",
+            description = "Stop soon after more than so many bad rows (default: ${DEFAULT-VALUE}).")
+    private long maxBadCount;
 
     @Mixin
     private FileOptions options = new FileOptions();
@@ -124,11 +122,9 @@ final class TableImportCommand extends ServiceCommand {
             RowReader file = readerUnlessInterrupted(input, shape);
             ImportTally tally = new ImportTally(this, file, skipsExisting, isJsonWanted());
             long size = isFile() ? Files.size(path) : 0;
-            ImportRun.BadRowLimit limit = new ImportRun.BadRowLimit(
-                    Objects.requireNonNullElse(maxBadCount, DEFAULT_BAD_ROWS), maxBadCount != null);
             Optional<RaftException> failure = new ImportRun(
                             file, shape.keys(), new RowSender(empty, clients.size(), shards, threads), tally, seen)
-                    .run(limit, rowCount -> tellProgress(rowCount, input.byteCount(), size));
+                    .run(maxBadCount, rowCount -> tellProgress(rowCount, input.byteCount(), size));
             tally.print(table, isDryRun);
             file.warning().ifPresent(this::tell);
             return interruption

@@ -25,6 +25,7 @@ class ImportBudgetTest {
     private final List<Import> requests = new ArrayList<>();
     private final Queue<Runnable> tasks = new ArrayDeque<>();
     private int failingShard = -1;
+    private long maxBadCount = Long.MAX_VALUE;
     private long readCount;
     private long mostAhead;
 
@@ -51,6 +52,15 @@ class ImportBudgetTest {
         run("long", 40_000, "1");
 
         assertThat(mostAhead).as("with the batch that is read next").isEqualTo(8_000);
+    }
+
+    @Test
+    void noBatchFollowsOneThatMayExceedTheLimitOfBadRows() throws IOException {
+        maxBadCount = 1_999;
+
+        run("long", 40_000, "1");
+
+        assertThat(mostAhead).as("with the batch that is read next").isEqualTo(3_000);
     }
 
     @Test
@@ -111,7 +121,7 @@ class ImportBudgetTest {
         long[] finishedCount = {0};
         try (SeenHashes seen = new SeenHashes()) {
             new ImportRun(file, keys, new RowSender(OPTIONS, SHARDS, this::answer, Runnable::run), tally, seen)
-                    .run(new ImportRun.BadRowLimit(100, false), finished -> {
+                    .run(maxBadCount, finished -> {
                         mostAhead = Math.max(mostAhead, readCount - finishedCount[0]);
                         finishedCount[0] = finished;
                     });
