@@ -1,24 +1,30 @@
 package io.github.reactiveraft.cli.cluster;
 
 import io.github.reactiveraft.api.Erasure;
+import io.github.reactiveraft.api.MemberStatus;
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.RaftStatus;
 import io.github.reactiveraft.api.host.GroupStatus;
 import io.github.reactiveraft.api.host.HostAdmin;
 import io.github.reactiveraft.api.host.Placement;
 import io.github.reactiveraft.api.host.internal.ClusterErasure;
+import io.github.reactiveraft.api.session.SharedSchedulers;
 import io.github.reactiveraft.cli.connection.ClusterReport;
 import io.github.reactiveraft.cli.connection.ConnectedCommand;
 import io.github.reactiveraft.cli.connection.Hosts;
 import io.github.reactiveraft.cli.report.ExitCodes;
 import io.github.reactiveraft.transport.rsocket.internal.PrintableText;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import reactor.core.publisher.Mono;
 
 @Command(
         name = "erase",
@@ -26,9 +32,11 @@ import picocli.CommandLine.Command;
                 + " and says what may still hold copies.")
 public final class EraseCommand extends ConnectedCommand {
 
+    private static final Duration PAUSE = Duration.ofMillis(100);
+
     private final Map<String, RaftClient<?, ?, ?>> clients = new TreeMap<>();
 
-    /** Of the groups that have answered, from before any of them has erased. */
+    /** Of the groups whose leaders have caught up, from before any of them has erased. */
     private final Map<String, ClusterReport.Group> reports = new TreeMap<>();
 
     private final Map<String, Integer> exitCodes = new TreeMap<>();
@@ -113,7 +121,7 @@ public final class EraseCommand extends ConnectedCommand {
     private void erase(List<String> groups, Connection connection) {
         groups.forEach(group -> attempt(group, name -> connection.use(name, client -> countCopies(name, client))));
         groups.stream()
-                .filter(reports::containsKey)
+                .filter(group -> Objects.equals(exitCodes.get(group), ExitCodes.DONE))
                 .forEach(group -> attempt(group, name -> connection.use(name, client -> erase(name, client))));
     }
 
@@ -132,9 +140,27 @@ public final class EraseCommand extends ConnectedCommand {
         return exitCodes.values().stream().reduce(ExitCodes.DONE, Math::max);
     }
 
+    /** A new leader may not have applied all acknowledged commands yet, and its figures would lack their copies. */
     private int countCopies(String group, RaftClient<?, ?, ?> client) {
-        ClusterReport report = reportOf(client, await(ClusterErasure.members(client.admin())));
-        reports.put(group, report.groups().get(0));
+        Mono<List<MemberStatus>> members = ClusterErasure.members(client.admin());
+        List<MemberStatus> first = await(members);
+        long committed = first.stream()
+                .flatMap(member -> member.status().stream())
+                .mapToLong(RaftStatus::commitIndex)
+                .max()
+                .orElse(0);
+        await(members.delaySubscription(PAUSE, SharedSchedulers.timers())
+                        .repeat()
+                        .take(timeout(), SharedSchedulers.timers())
+                        .startWith(List.of(first))
+                        .filter(now -> now.get(0)
+                                .status()
+                                .filter(leader -> leader.lastApplied() >= committed)
+                                .isPresent())
+                        .next()
+                        .singleOptional())
+                .ifPresent(
+                        now -> reports.put(group, reportOf(client, now).groups().get(0)));
         return ExitCodes.DONE;
     }
 

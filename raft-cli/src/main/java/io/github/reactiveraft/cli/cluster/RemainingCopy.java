@@ -61,7 +61,10 @@ record RemainingCopy(
                 || report.replicas().stream()
                         .noneMatch(replica -> replica.current() && replica.role() == Role.LEADER)) {
             copies.add(new RemainingCopy(
-                    group, "keys, timers, failed work and events, if this is a service", null, "they are done"));
+                    group,
+                    "expired rows, and in a service's keys, timers, failed work, events and retired fields",
+                    null,
+                    "an erasure no longer lists them; the leader has not told this one which of them exist"));
         }
         return copies;
     }
