@@ -2,11 +2,17 @@ package io.github.reactiveraft.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.reactiveraft.api.ApplyContext;
+import io.github.reactiveraft.api.Codec;
+import io.github.reactiveraft.api.Codecs;
 import io.github.reactiveraft.api.NodeMetrics;
+import io.github.reactiveraft.api.SimpleStateMachine;
 import io.github.reactiveraft.recipes.RecipeMachine;
 import io.github.reactiveraft.tables.Command;
 import io.github.reactiveraft.tables.Service;
 import io.github.reactiveraft.tables.Table;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -17,6 +23,36 @@ class EndedSessionsTest extends HostFixture {
 
     record Note(String text) implements Command<String> {}
 
+    /** Its commands and queries are single bytes, so it rejects those of the recipes, except for the last command. */
+    private static final class Switches extends SimpleStateMachine<Long, Byte, Byte, Long> {
+
+        private static final Codec<Byte> ONE_BYTE = Codec.of(code -> new byte[] {code}, bytes -> {
+            if (bytes.remaining() != 1 || bytes.get(bytes.position()) > 4) {
+                throw new IllegalArgumentException("There is no such switch");
+            }
+            return bytes.get();
+        });
+
+        private final transient List<Byte> applied;
+
+        Switches(List<Byte> applied) {
+            super(0L, Codec.int64(), Codecs.of(ONE_BYTE, ONE_BYTE, Codec.int64()));
+            this.applied = applied;
+        }
+
+        @Override
+        public Long apply(Byte code, ApplyContext<Long> context) {
+            applied.add(code);
+            return state();
+        }
+
+        @Override
+        public Long query(Byte code) {
+            return state();
+        }
+    }
+
+    private final List<Byte> switched = new CopyOnWriteArrayList<>();
     private final Service notes = Service.named("notes")
             .shards(2)
             .table(Table.of("notes", String.class, String.class))
@@ -27,7 +63,9 @@ class EndedSessionsTest extends HostFixture {
     @BeforeEach
     void create() {
         electionTimeout = ABOVE_ANY_PAUSE;
-        moreKinds = server -> server.kind("notes", notes::machineFor).kind("recipes", group -> new RecipeMachine());
+        moreKinds = server -> server.kind("notes", notes::machineFor)
+                .kind("recipes", group -> new RecipeMachine())
+                .kind("switches", group -> new Switches(switched));
         bootstrap(1);
     }
 
@@ -60,6 +98,15 @@ class EndedSessionsTest extends HostFixture {
 
         until(any -> sessionCount("notes.0of2") + sessionCount("notes.1of2") == 0);
         assertThat(raft("erase --group notes").done()).doesNotContain("stored results");
+    }
+
+    @Test
+    void butNotOfAnotherStateMachineThatHasRefusedTheRecipes() {
+        raft("groups create lamps --kind switches --replicas 1").done();
+
+        raft("put users ann secret --group lamps").failed(1);
+
+        assertThat(switched).isEmpty();
     }
 
     private int sessionCount(String group) {

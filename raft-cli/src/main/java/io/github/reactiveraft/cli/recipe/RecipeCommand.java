@@ -7,6 +7,7 @@ import io.github.reactiveraft.cli.connection.ConnectedCommand;
 import io.github.reactiveraft.cli.connection.Hosts;
 import io.github.reactiveraft.cli.report.ExitCodes;
 import io.github.reactiveraft.recipes.RecipeMachine;
+import io.github.reactiveraft.recipes.RecipeMessage;
 import io.github.reactiveraft.recipes.Recipes;
 import java.nio.ByteBuffer;
 import java.util.Optional;
@@ -55,22 +56,32 @@ public abstract class RecipeCommand extends ConnectedCommand {
         RecipeMachine codecs = new RecipeMachine();
         return connected(codecs, client -> {
             Recipes recipes = configure(Recipes.builder(client)).build();
+            boolean servesRecipes = false;
             try {
-                return run(checked(recipes));
+                servesRecipes = isConfirmed(recipes);
+                int exitCode = run(recipes);
+                servesRecipes |= exitCode == ExitCodes.DONE;
+                return exitCode;
             } finally {
                 recipes.close().block();
-                LastCommand.send(
-                                client,
-                                codecs.commandCodec().decode(ByteBuffer.wrap(new byte[] {TICK})),
-                                SharedSchedulers.timers())
-                        .block();
+                // Another state machine may have refused all else, and still take this one byte for a command.
+                if (servesRecipes) {
+                    RecipeMessage tick = codecs.commandCodec().decode(ByteBuffer.wrap(new byte[] {TICK}));
+                    LastCommand.send(client, tick, SharedSchedulers.timers()).block();
+                }
             }
         });
     }
 
     /** Sends a query first, so that no command goes to another state machine that would accept its bytes. */
     static Recipes checked(Recipes recipes) {
-        recipes.admin()
+        isConfirmed(recipes);
+        return recipes;
+    }
+
+    /** Whether the group answers a query of the recipes; false if it rejects that. Throws for a foreign answer. */
+    private static boolean isConfirmed(Recipes recipes) {
+        return recipes.admin()
                 .usage()
                 .onErrorMap(
                         failure -> failure instanceof RaftException.Rejected
@@ -82,8 +93,8 @@ public abstract class RecipeCommand extends ConnectedCommand {
                 // A member that knows only command version 1 rejects the query.
                 // Also, a client may be allowed only to write.
                 .onErrorComplete(RaftException.Rejected.class)
-                .block();
-        return recipes;
+                .blockOptional()
+                .isPresent();
     }
 
     /** Tells why there is nothing to show or to do, and returns the exit code for that. */
