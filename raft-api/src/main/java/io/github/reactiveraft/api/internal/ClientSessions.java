@@ -49,7 +49,7 @@ public final class ClientSessions {
         return current;
     }
 
-    /** The others may have been idle for just as long, so new commands use none of them. */
+    /** A session has expired. The others are dropped too, because they may have been idle for just as long. */
     synchronized void onExpired(OpenSession session) {
         if (session.end()) {
             all.clear();

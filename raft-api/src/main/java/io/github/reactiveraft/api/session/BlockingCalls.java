@@ -117,7 +117,7 @@ public final class BlockingCalls {
             }
             return Mono.justOrEmpty(call.call());
         } catch (Throwable thrown) {
-            // Otherwise Reactor would throw an error that it considers fatal, instead of signalling it.
+            // Without hide(), Reactor would throw an error that it considers fatal, instead of signalling it.
             return Mono.<T>error(thrown).hide();
         } finally {
             all.subList(0, entered).forEach(BlockingCalls::leave);

@@ -52,7 +52,7 @@ final class GatewayAdmin implements RaftAdmin, MemberReport.Source {
         return UserCodeGuard.around(Flux.defer(() -> {
             GatewayClient.Attachment<?> to = attachment.get();
             AtomicBoolean isAsked = new AtomicBoolean();
-            // The refusal at the end of a pin is the client's own, so the former cluster may have taken the change.
+            // When the pin has ended, the client itself refuses, although the former cluster may have taken the change.
             return TakeUntil.other(change(to, wanted, () -> isAsked.set(true)), closed)
                     .onErrorMap(
                             failure -> isAsked.get(),

@@ -60,7 +60,7 @@ public final class UnfinishedChange {
                 .onErrorMap(failure -> mayHaveRun.get(), UnfinishedChange::markEvenRefusal);
     }
 
-    /** A change that another has replaced does not go on, although it may have had its effect. */
+    /** Adds to the message that the change may go on, unless another change has replaced it. */
     private static String message(Throwable failure) {
         return failure.getMessage() + (FailureReason.CONCURRENT_CHANGE.isReasonOf(failure) ? "" : ". " + MAY_GO_ON);
     }

@@ -117,7 +117,7 @@ public final class EraseCommand extends ConnectedCommand {
         });
     }
 
-    /** A copy may move from one group to another, so all are counted first. */
+    /** Counts the copies in all groups before it erases any, because a copy may move from one group to another. */
     private void erase(List<String> groups, Connection connection) {
         groups.forEach(group -> attempt(group, name -> connection.use(name, client -> countCopies(name, client))));
         groups.stream()
@@ -201,7 +201,7 @@ public final class EraseCommand extends ConnectedCommand {
         String outcome = result.erased() ? " has erased its files" : " has NOT erased everything. ";
         String text = label(answer.group()) + member + outcome + String.join(". ", answer.problems());
         if (result.erased() && isOfHosts(answer.group()) && !isJsonWanted()) {
-            // Standard output has one line for each member of a group, and for each failure.
+            // Goes to standard error: standard output has lines only for the members of groups, and for failures.
             tell(text);
         } else {
             print(result, PrintableText.of(text));
@@ -209,7 +209,7 @@ public final class EraseCommand extends ConnectedCommand {
         if (result.erased()) {
             return ExitCodes.DONE;
         }
-        // The leftovers of a leader may be on other hosts.
+        // A leader, whose answer names the members, is not listed as failed: its leftovers may be on other hosts.
         if (erasure == null || erasure.members().isEmpty()) {
             failed.computeIfAbsent(answer.group(), group -> new ArrayList<>()).add(member);
         }

@@ -69,7 +69,7 @@ record RemainingCopy(
         return copies;
     }
 
-    /** Nothing expires in a pause. */
+    /** The clause that says that nothing expires while the service is paused; empty if it is not paused. */
     private static String pauseOf(ClusterReport.Group report) {
         return report.runsService() && report.figures().containsKey("paused")
                 ? ", which does not happen while the service is paused"

@@ -79,7 +79,7 @@ public record Upgrade(
                         member -> Objects.requireNonNullElse(member.release(), SILENT),
                         TreeMap::new,
                         Collectors.mapping(ClusterReport.Member::name, Collectors.toList())));
-        // Such members give no report, and have no switch that it would show.
+        // Members that are too old to give a report also have no switch that a report would show.
         List<String> older = releases.getOrDefault(MemberReport.WITHOUT_REPORTS, List.of());
         boolean isKnown = report.groups().stream()
                 .allMatch(group -> group.replicas().stream().anyMatch(ClusterReport.Replica::current)

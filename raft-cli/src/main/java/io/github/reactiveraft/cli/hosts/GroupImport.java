@@ -36,7 +36,7 @@ record GroupImport(Hosts hosts, ImportDirectory imports, Path backup, Consumer<M
         }
     }
 
-    /** A group that is no copy also serves without the hosts that have no room for it, which must not go unnoticed. */
+    /** Warns of too few replicas: unless it is a copy, a group serves without the hosts that lack room for it. */
     Mono<String> warning(GroupSpec spec) {
         return hosts.admin()
                 .placement()
@@ -56,7 +56,7 @@ record GroupImport(Hosts hosts, ImportDirectory imports, Path backup, Consumer<M
             try {
                 create(shards.get(0).spec());
             } catch (RaftException.Rejected refusal) {
-                // An import is also rejected if the group has begun to serve meanwhile, which the next call finds.
+                // Any other rejection may mean that the group has begun to serve meanwhile, which the next call finds.
                 if (FailureReason.IMPORT_REFUSED.isReasonOf(refusal)) {
                     throw refusal;
                 }

@@ -167,7 +167,7 @@ public final class GroupsCommand extends ConnectedCommand {
         return rows.stream().allMatch(row -> row.problem() == null) ? ExitCodes.DONE : ExitCodes.REFUSED;
     }
 
-    /** A group's first problem is a cause, which may not tell that the group is down. */
+    /** Appends a group's outage to its first problem, which is a cause and may not tell that the group is down. */
     private static ListedProblem.Line withOutage(ListedProblem.Line first, ListedProblem.Line next) {
         return first.member() != null && next.member() == null && next.severity() == Problem.Severity.OUTAGE
                 ? new ListedProblem.Line(

@@ -189,7 +189,7 @@ final class GroupsRestoreCommand extends HostClusterCommand {
         int level = levels.stream().reduce(UNKNOWN_LEVEL, Math::max);
         boolean isHeldBack = false;
         for (ClusterReport.Member host : await(hosts.report()).members()) {
-            // Every later release tells its level.
+            // A host tells no level only if it is too old to give a report.
             int allowed = host.maxLevel() < 0 ? LibraryFeature.levelOf("0.4") : host.maxLevel();
             if (host.release() != null && level > allowed) {
                 throw refused(
@@ -231,7 +231,7 @@ final class GroupsRestoreCommand extends HostClusterCommand {
         return false;
     }
 
-    /** A name that somebody else has created or deleted meanwhile must not keep the other groups from their restore. */
+    /** Returns false if somebody else has created or deleted the name meanwhile, so that the other groups go on. */
     private boolean restoreUnlessChanged(Hosts before, ImportDirectory imports, Wanted wanted) throws IOException {
         String name = wanted.spec().name();
         try {

@@ -16,7 +16,10 @@ final class PauseOption {
                     "For a service from a backup: run no timers, expiry or consumers until 'raft service --resume'.")
     boolean isOn;
 
-    /** A paused group is at its feature level from the start, which must not end a rollback that is kept open. */
+    /**
+     * Refuses {@code --paused} unless all hosts allow its feature level. The group starts at that level, which would
+     * prevent a rollback.
+     */
     void requireAllowed(Supplier<ClusterReport> report) {
         int level = LibraryFeature.PAUSED_RESTORE.level();
         for (ClusterReport.Member host : isOn ? report.get().members() : List.<ClusterReport.Member>of()) {

@@ -56,7 +56,7 @@ public final class ServiceStatusCommand extends ServiceCommand {
             show(group);
             return exitCode;
         };
-        // Nothing is changed in a group that was not named.
+        // Without --group, a change goes only to the main group, whereas the status covers all services.
         return (dropped == null && !isResumeWanted) || isGroupGiven()
                 ? withServices(work)
                 : withOneGroup(main -> work.applyAsInt(group()));
@@ -80,7 +80,7 @@ public final class ServiceStatusCommand extends ServiceCommand {
 
     private void resume(String group) {
         withService(group, (client, status) -> {
-            // A release that does not know the command cannot run a paused service.
+            // If the member does not know this command, it cannot run a paused service, so this one is not paused.
             JsonText wasPaused = result(send(() -> submit(client, Signature.message(new BuiltIn.Resume()))
                     .onErrorReturn(
                             FailureReason.UNKNOWN_BUILT_IN::isReasonOf, ServiceMessage.of("{\"result\":false}"))));

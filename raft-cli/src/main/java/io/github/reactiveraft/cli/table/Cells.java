@@ -27,7 +27,7 @@ final class Cells {
     private static final Set<String> TRUE = Set.of("true", "t", "yes", "y", "1");
     private static final Set<String> FALSE = Set.of("false", "f", "no", "n", "0");
 
-    /** PostgreSQL has its own spelling of these in JSON too. */
+    /** The types that PostgreSQL spells in its own way, even inside JSON. */
     private static final Set<String> RESPELLED = Set.of("bytes", "Duration", "Period");
 
     private final StoredTypes types;
@@ -67,7 +67,7 @@ final class Cells {
         // Only a URI can begin with an apostrophe of its own.
         boolean isGuarded = type.equals("URI") ? SpreadsheetText.isGuarded(stripped) : stripped.startsWith("'");
         String text = isGuarded ? stripped.substring(1) : stripped;
-        // An export has written a guarded number, and no spreadsheet has changed it.
+        // A guarded number is as the export wrote it, because a spreadsheet leaves such a cell unchanged.
         return scalar(type, text, isGuarded && !text.contains(",") ? Numbers.EXPORTED : numbers);
     }
 
@@ -87,7 +87,7 @@ final class Cells {
         } else if (types.isStructured(type)) {
             return structure(type, stripped(cell));
         } else if (type.equals("bytes") && !cell.isEmpty()) {
-            // PostgreSQL's other form of bytea may look like Base64.
+            // Always read as bytea, because PostgreSQL's escape form may look like Base64.
             return quoted(PostgresValues.byteaToBase64(cell));
         }
         return scalar(type, stripped(cell), numbers);

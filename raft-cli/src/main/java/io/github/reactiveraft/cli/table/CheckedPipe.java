@@ -48,7 +48,7 @@ final class CheckedPipe extends Reader {
         return count;
     }
 
-    /** Characters are kept as they are, because no encoding has the mark for invalid bytes. */
+    /** Checks the rest, and stores it as raw chars, because no encoding could hold the mark for invalid bytes. */
     private void keepRest() throws IOException {
         FileChannel file = FileChannel.open(
                 Files.createTempFile("raft-import", ".rows"),

@@ -93,7 +93,7 @@ record CsvLayout(int offset, int line, char separator, List<String> header, bool
         return best;
     }
 
-    /** Sorting a sheet together with its header leaves rows above that. */
+    /** Throws if a line above the header looks like a row, as it does after a sheet was sorted with its header. */
     private void requireOnlyTitlesAbove(String start, List<Integer> offsets, TableShape table) {
         long required = table.columns().stream().filter(Column::isRequired).count();
         for (int above = 1; above < line; above++) {

@@ -65,7 +65,7 @@ final class CsvRowReader implements RowReader {
         return null;
     }
 
-    /** A row of a database may have nothing but empty texts and NULL. If it has one cell, it may be an empty line. */
+    /** Whether a line is no row. In a database's file, only an empty line is, and only if there are several columns. */
     private boolean isBlank(List<String> record) {
         return isOfDatabase
                 ? layout.header().size() > 1 && record.equals(List.of(""))
@@ -93,7 +93,7 @@ final class CsvRowReader implements RowReader {
         });
     }
 
-    /** Some programs leave out the empty cells at the end of a row, and others add some. */
+    /** Why a row does not fit the header. Empty cells at its end may be missing or extra, as programs differ there. */
     private Optional<String> misfit(List<String> record) {
         int width = layout.header().size();
         boolean lacksCells = record.size() < width

@@ -99,7 +99,7 @@ final class DatabaseCells implements CellWriter {
         out.write(line.toString());
     }
 
-    /** Without them, a cell with a backslash might be taken for NULL, or for the end of the rows. */
+    /** A cell with a backslash needs quotes too, or it might be taken for NULL or for the end of the rows. */
     private boolean needsQuotes(String cell) {
         return cell.isEmpty()
                 || cell.chars().anyMatch(next -> next == separator || "\"\r\n\\\uFEFF".indexOf(next) >= 0);

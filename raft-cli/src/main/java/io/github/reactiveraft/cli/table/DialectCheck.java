@@ -113,7 +113,7 @@ final class DialectCheck {
         position++;
     }
 
-    /** In an export, it is a text, unless it is in place of the expiry. */
+    /** Throws for the cell {@code \N}. In an export, that is an ordinary text, except in the column of the expiry. */
     private void requireNoNull(StringBuilder text) {
         if (CopyText.NULL.contentEquals(text)
                 && (!layout.isExported() || position == layout.header().indexOf(Column.EXPIRY.path()))) {

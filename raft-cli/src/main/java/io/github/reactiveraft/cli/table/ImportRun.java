@@ -85,7 +85,7 @@ final class ImportRun {
         for (Batch later : inFlight) {
             Optional<RaftException> itsFailure = later.sent().join();
             if (!sender.isDryRun()) {
-                // It may have been written in part, which the summary has to say.
+                // A later batch may have been written in part, which the summary has to say.
                 tally.add(later.rows(), itsFailure);
             }
         }
@@ -146,7 +146,8 @@ final class ImportRun {
             return row;
         }
         byte[] key = storedKey(row.content);
-        // A record's constructor may change the key, and a row that was sent astray would lose its place in the order.
+        // Only the service knows the shard of a record key, because the record's constructor may change it. A row that
+        // went to the wrong shard first would lose its place in the order.
         if (sender.shardCount() == 1 || !keys.isRecord()) {
             row.shard = ShardKey.shardOfBytes(key, sender.shardCount());
         }
@@ -164,7 +165,7 @@ final class ImportRun {
         }
     }
 
-    /** In a dry run, the service does not have the earlier rows of the file. */
+    /** Marks the rows that repeat a unique value of an earlier row. In a dry run, the service cannot see that. */
     private void refuseSharedUniques(List<FileRow> batch) throws IOException {
         for (FileRow row : batch) {
             Map<String, Long> uniques =

@@ -46,7 +46,7 @@ final class Interruption implements AutoCloseable {
         catcher.received().subscribe(signal::complete);
     }
 
-    /** That of a process which the signal has ended; empty if none has come. */
+    /** The exit code of a process that the signal has ended; empty if no signal has come. */
     Optional<Integer> exitCode() {
         return signal.isDone() ? Optional.of(signal.join().exitCode()) : Optional.empty();
     }

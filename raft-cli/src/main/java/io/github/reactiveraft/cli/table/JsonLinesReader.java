@@ -29,7 +29,7 @@ final class JsonLinesReader implements RowReader {
     private final boolean overwrites;
     private final Cells cells;
 
-    /** The last ones, by the names of a flat line's fields. Lines differ in them if they leave out what is null. */
+    /** Recent mappings to columns, by a flat line's field names, which differ if lines leave out nulls. */
     private final Map<List<String>, CsvColumns> columns = new LinkedHashMap<>();
 
     JsonLinesReader(TextInput input, TableShape table, FileOptions options, boolean overwrites) {

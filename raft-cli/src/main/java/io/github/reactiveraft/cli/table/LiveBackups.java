@@ -33,7 +33,7 @@ final class LiveBackups implements AutoCloseable {
 
     private static final int ATTEMPTS = 3;
 
-    /** Of the shard whose turn it is. The others have sent only their headers. */
+    /** The chunks that are fetched ahead from the shard that is being read. The others have sent only their headers. */
     private static final int CHUNKS_AHEAD = 16;
 
     private final List<RaftClient<ServiceMessage, ServiceMessage, ServiceMessage>> shards;
@@ -70,7 +70,7 @@ final class LiveBackups implements AutoCloseable {
         }
     }
 
-    /** The start of a backup has its index, so the rest of it can wait until all shards have begun. */
+    /** Begins all backups as of one moment. A header has the index, so the rest can wait until all have begun. */
     private void openAll() {
         if (shards.size() == 1) {
             open(0).block();

@@ -37,7 +37,7 @@ record Numbers(@Nullable Character decimalSeparator, boolean isPointUsual) {
                         + "(?:[" + decimal + "](\\d*))?([eE][-+]?\\d{1,9})?");
     }
 
-    /** So it is in a file with commas between its cells, unless the start of that has a cell such as "19,99". */
+    /** A decimal point is usual if commas separate the cells, unless the file's start has a cell such as "19,99". */
     static boolean isPointUsual(char separator, String start) {
         return separator == ',' && !QUOTED_DECIMAL_COMMA.matcher(start).find();
     }

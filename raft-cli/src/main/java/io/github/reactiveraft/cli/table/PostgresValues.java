@@ -32,7 +32,7 @@ final class PostgresValues {
     /** The type of the elements; empty unless the type is a list or a set. */
     static Optional<String> elementOf(String type) {
         Matcher parts = COLLECTION.matcher(type);
-        // A sorted set names the fields of its records as well.
+        // The type of a sorted set also lists its record's fields in parentheses, which are cut off here.
         return parts.matches()
                 ? Optional.of(Objects.requireNonNullElse(parts.group(1), parts.group(2))
                         .replaceFirst("^([^<(]*)\\(.*", "$1"))
@@ -101,7 +101,7 @@ final class PostgresValues {
         return elements;
     }
 
-    /** PostgreSQL puts no quotes around other control characters, so those belong to the element. */
+    /** Strips only white space. PostgreSQL leaves other control characters unquoted, so those are kept. */
     private static String withoutSpaces(String element) {
         return OUTER_SPACES.matcher(element).replaceAll("");
     }

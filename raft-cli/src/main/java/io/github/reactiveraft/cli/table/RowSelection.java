@@ -110,7 +110,7 @@ final class RowSelection implements SnapshotFrames.Listener {
         return oversizedCount;
     }
 
-    /** That of the last command before the export. */
+    /** The time of the last command before the export. */
     Instant time() {
         return Instant.ofEpochMilli(time);
     }
@@ -120,7 +120,7 @@ final class RowSelection implements SnapshotFrames.Listener {
         return Optional.of(shard).filter(text -> !text.startsWith("all"));
     }
 
-    /** Those that were not over. */
+    /** The migrations that were still running in the exported state. */
     Set<String> migrations() {
         return migrations;
     }

@@ -78,7 +78,10 @@ final class RowSender {
                 .reduce(placed, (all, part) -> all.thenCombine(part, (one, other) -> one.or(() -> other))));
     }
 
-    /** Any shard tells where keys belong. It gets them in a dry run and without values, so its own rows are bad. */
+    /**
+     * Asks one shard where the keys belong, in a dry run without values. It names the shard of each foreign key, and
+     * answers its own keys as bad rows.
+     */
     private Optional<RaftException> askForShards(int batch, List<FileRow> rows) {
         int asked = batch % queues.size();
         List<FileRow> keys = rows.stream()

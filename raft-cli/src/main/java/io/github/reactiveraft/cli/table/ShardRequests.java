@@ -13,7 +13,7 @@ final class ShardRequests {
     private final RowSender.Shards shards;
     private final int shard;
 
-    /** In a dry run, with what the rows so far would have added. */
+    /** What the rows so far would have added; empty unless this is a dry run. */
     private Optional<Import.Growth> dryRun;
 
     /** @param options a request without rows */
@@ -39,7 +39,7 @@ final class ShardRequests {
         for (int done = 0; done < rows.size(); ) {
             List<FileRow> part = rows.subList(done, Math.min(rows.size(), done + most));
             List<Import.Result> results = attempt(part);
-            // A leader ends a batch that takes long, and would read a large rest in vain each time.
+            // Send at most twice what the leader has taken. It ends a slow batch, and would read a large rest in vain.
             most = Math.max(1, results.isEmpty() ? part.size() / 2 : 2 * results.size());
             for (Import.Result result : results) {
                 rows.get(done++).result = result;
@@ -66,7 +66,7 @@ final class ShardRequests {
             dryRun = dryRun.map(earlier -> answer.growth());
             return answer.rows();
         } catch (RaftException.Rejected rejected) {
-            // This throws unless the rows are to blame, which can only be for their size.
+            // Repeat the request without rows. If that is accepted, the rows were too large; otherwise this throws.
             shards.submit(shard, options);
             return rows.size() > 1
                     ? List.of()

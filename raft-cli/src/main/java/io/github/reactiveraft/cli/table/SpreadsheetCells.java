@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** CSV for a spreadsheet. It has a byte order mark, without which Excel takes UTF-8 for another encoding. */
 final class SpreadsheetCells implements CellWriter {
 
-    /** A spreadsheet is meant to convert these, and the import reads them back. */
+    /** The types that stay unguarded, because a spreadsheet is meant to convert them. The import reads them back. */
     private static final Set<String> DATES =
             Set.of("LocalDate", "Instant", "LocalDateTime", "OffsetDateTime", "ZonedDateTime");
 
@@ -37,7 +37,7 @@ final class SpreadsheetCells implements CellWriter {
         this.csv = CsvWriter.builder()
                 .fieldSeparator(separator)
                 .quoteStrategy(new QuoteStrategy() {
-                    /** A spreadsheet may split at each of these, and would then find a formula in a text. */
+                    /** A text with any usual separator is quoted, or a spreadsheet might find a formula in it. */
                     @Override
                     public boolean quoteValue(int line, int field, String value) {
                         return value.indexOf(',') >= 0 || value.indexOf(';') >= 0 || value.indexOf('\t') >= 0;
@@ -63,7 +63,7 @@ final class SpreadsheetCells implements CellWriter {
             return "";
         } else if (json[0] == '"') {
             String text = RawJson.text(json);
-            // Elsewhere, an empty cell means that the field is missing.
+            // Only a required value may be an empty cell. In other columns, that would mean a missing field.
             boolean mayBeEmpty = text.isEmpty() && column.isRequired() && column.part() == Column.Part.VALUE;
             boolean isDate = DATES.contains(column.type()) && !text.isEmpty() && Character.isDigit(text.charAt(0));
             return mayBeEmpty || isDate || column.equals(Column.EXPIRY) ? text : SpreadsheetText.guard(text);

@@ -178,7 +178,7 @@ final class TableExportCommand extends ServiceCommand {
         }
     }
 
-    /** No row of a damaged file may get out, so each file is read twice. */
+    /** Verifies each file in a pass of its own, so that no row of a damaged file is exported. */
     private List<Backup> verified(Path source) {
         Function<Path, Backup> verifier = file -> {
             Backup saved = Backups.verify(file, progress("Verifying " + file));

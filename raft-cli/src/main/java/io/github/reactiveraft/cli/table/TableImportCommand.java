@@ -152,7 +152,10 @@ final class TableImportCommand extends ServiceCommand {
                 TypeMapper.of(Import.Answer.class).decode(answer.text().getBytes(UTF_8));
     }
 
-    /** A client does not send such a command again by itself. It is in no log, so its rows are not written twice. */
+    /**
+     * Whether a member has refused the command for its long queue. The client does not repeat that by itself, but it is
+     * safe to, because the command is in no log.
+     */
     private static boolean isShed(Throwable failure) {
         return failure instanceof RaftException.Overloaded refusal
                 && refusal.isDefinitelyNotDone()
@@ -168,7 +171,7 @@ final class TableImportCommand extends ServiceCommand {
                 ServiceMessage.of("{\"unavailable\":" + Cells.quoted(String.valueOf(refusal.getMessage())) + "}"));
     }
 
-    /** An import that is interrupted before its first row has a summary too. */
+    /** After an interruption, returns a reader that fails at the first row, so that there is still a summary. */
     private RowReader readerUnlessInterrupted(TextInput input, TableShape shape) throws IOException {
         try {
             return readerOf(input, shape);

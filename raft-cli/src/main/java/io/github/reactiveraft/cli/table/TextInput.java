@@ -148,7 +148,7 @@ final class TextInput implements Closeable {
         return start.flip().toString();
     }
 
-    /** Ends the import, because other rows in a wrong encoding may only happen to be valid. */
+    /** Throws if the text had invalid bytes. That ends the import, as other rows may be valid only by chance. */
     void requireValid(String text, long line) {
         if (hasLoneSurrogate(text)) {
             throw new IllegalArgumentException("Line " + line + " is not valid " + charset

@@ -85,7 +85,7 @@ final class Times {
                 || (given.isEmpty()
                         && type.equals("LocalDate")
                         && ISO_DATE.matcher(cell).matches())) {
-            // The service reads these as they are. An Instant has more years than a date.
+            // The service parses these itself, also Instants whose years are beyond the range of a date.
             return cell;
         }
         // The operator's formats come first, because 2026-03-04 may be meant as the third of April.
@@ -126,7 +126,7 @@ final class Times {
                 try {
                     readings.add(format.parse(cell));
                 } catch (DateTimeParseException noSuchDay) {
-                    // Another format may have the day and the month the other way round.
+                    // Try the next format, which may have the day and the month the other way round.
                 }
             }
         }

@@ -114,7 +114,7 @@ record PrintedEntry(
         if (members != null) {
             return cluster == null ? members : members + ", cluster id " + cluster;
         }
-        // So few bytes may also be a number that only looks like text.
+        // Up to eight bytes are shown in hex too, because they may be a number that only looks like text.
         String prefix = bytes <= Long.BYTES ? payload + " " : "";
         return payloadText()
                 .map(text -> prefix + forTerminal(text))

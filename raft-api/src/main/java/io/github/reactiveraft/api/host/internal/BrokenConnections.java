@@ -51,7 +51,7 @@ final class BrokenConnections {
         return all.stream()
                 .map(problem -> {
                     if (problem.code() == ProblemCode.ON_PROBATION) {
-                        // A leader that loses its majority by a broken connection need not be the end that is blamed.
+                        // Suspect the members that it is cut off from, as the broken link may be blamed on them.
                         return problem.suspecting(cutFrom.getOrDefault(problem.member(), Set.of()).stream()
                                 .sorted()
                                 .toList());

@@ -134,7 +134,7 @@ final class CatalogCalls {
         return Stream.concat(now.hosts().values().stream().flatMap(host -> host.problem().stream()), ofGroups);
     }
 
-    /** That a group is being created explains nothing if all the hosts that it waits for are up. */
+    /** Describes a group's problem. "Being created" is no explanation if all hosts that the group waits for are up. */
     private static String obstacle(Placement now, GroupStatus group, String problem) {
         boolean isOnlyCreating = now instanceof PlacementReport report
                 && report.found().stream()

@@ -81,7 +81,7 @@ public final class ClusterErasure {
             return new Lineup(members.stream().map(MemberStatus::node).toList(), ledTerm(members.get(0)));
         }
 
-        /** A member that has come and gone again meanwhile was asked by nobody. */
+        /** False if an answer is missing, or names another member. One that came and went was not asked. */
         boolean includesAllNamedIn(List<Answered> answers) {
             return answers.stream()
                     .map(Answered::erasure)

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 /** Puts together what a placement and the members' reports say is wrong, and corrects what no one member can know. */
 public final class ClusterProblems {
 
-    /** A replica that comes or goes has these as a matter of course. */
+    /** The problems that are normal for a replica that is being added or removed. */
     private static final Set<ProblemCode> OF_MOVES =
             Set.of(ProblemCode.NOT_ADDED, ProblemCode.REMOVED, ProblemCode.NOT_STARTED);
 
@@ -89,7 +89,7 @@ public final class ClusterProblems {
     private List<Problem> all() {
         List<Problem> told = reports.values().stream()
                 .flatMap(MemberReport::allProblems)
-                // The figures say more about that.
+                // A full quota is reported from the figures instead, with more detail.
                 .filter(problem -> problem.code() != ProblemCode.QUOTA_FULL)
                 .map(this::withListedGroup)
                 .map(OlderSeverities::corrected)
@@ -107,7 +107,7 @@ public final class ClusterProblems {
                 .forEach(problem -> ofGroups.put(problem.group(), problem.code()));
         List<Problem> weighed = BrokenConnections.blamed(
                 told.stream()
-                        // A host that waits for a replica only quotes the problem of that.
+                        // A host's CATCHING_UP only repeats the problem of one of its replicas.
                         .filter(problem -> !(problem.code() == ProblemCode.CATCHING_UP
                                 && problem.group() == null
                                 && named.contains(problem.member())))
@@ -146,8 +146,9 @@ public final class ClusterProblems {
     }
 
     /**
-     * A learner asks for no votes, so only the voters know whom the lack of a leader is due to. While the catalog has
-     * none, no creation or deletion of a group can end either.
+     * Adds the members that the catalog's voters blame for its lack of a leader to the problems that follow from that
+     * lack. A learner asks for no votes, so it cannot name them, and no creation or deletion of a group can end
+     * meanwhile.
      */
     private List<Problem> withCausesOfElections(List<Problem> all) {
         Set<NodeId> blamed = all.stream()
@@ -233,7 +234,7 @@ public final class ClusterProblems {
         return own != null && own.hasCodes() && problem.code() != ProblemCode.UNREACHABLE;
     }
 
-    /** For a placement that has only sentences. */
+    /** The problem of a host, from a placement that has sentences without codes. */
     private static Optional<Problem> withoutCode(HostStatus host) {
         ProblemCode code = host.isUp() ? ProblemCode.OTHER : ProblemCode.UNREACHABLE;
         return host.problem().map(text -> Problem.of(code, null, host.id(), text));
@@ -279,7 +280,7 @@ public final class ClusterProblems {
                         weighed.as(
                                 isMoving ? ProblemCode.CATCHING_UP : ProblemCode.BEHIND,
                                 problem.member() + " has no data of the group yet, and waits for the leader to add it");
-                    // A single node fails its liveness probe for this, but a host does not.
+                    // An error, because no probe shows it: only a single node fails its liveness probe for this.
                     case HANDLER_DISABLED -> weighed.with(Severity.ERROR);
                     case MOVE_REFUSED -> weighed.suspecting(group.targetHosts());
                     default -> weighed;

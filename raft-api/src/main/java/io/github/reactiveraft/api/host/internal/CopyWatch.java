@@ -54,7 +54,7 @@ public final class CopyWatch {
         });
     }
 
-    /** Between the last byte and the first command, the storage and the state machine work without a measure. */
+    /** Whether a replica has its whole snapshot and is installing it. No figure advances during that work. */
     private static boolean isInstalling(MemberReport report, Set<String> groups) {
         return report.replicas().stream()
                 .filter(replica -> groups.contains(replica.group()))

@@ -56,7 +56,7 @@ final class GroupChanges {
                 .onErrorMap(UnfinishedChange::markEvenRefusal);
     }
 
-    /** An empty group that has taken the name meanwhile must not pass for the imported one. */
+    /** The shards of an import. Throws if a group that is no import has taken the name meanwhile. */
     private static Collection<GroupStatus> existingImports(Placement now, GroupSpec spec) {
         Collection<GroupStatus> shards = existing(now, spec);
         if (shards.stream().anyMatch(group -> group.spec().importHost().isEmpty())) {
@@ -70,13 +70,13 @@ final class GroupChanges {
         return Mono.firstWithSignal(
                         serving.then(Mono.<String>empty()), new ImportWatch(catalog, timers, spec).refusal())
                 .flatMap(reason -> withdraw(spec, reason))
-                // After a refused import, nothing of the group is left.
+                // Only a refused import counts as not done, because nothing of the group is left then.
                 .onErrorMap(
                         failure -> !FailureReason.IMPORT_REFUSED.isReasonOf(failure),
                         UnfinishedChange::markEvenRefusal);
     }
 
-    /** Shards that serve may have acknowledged commands, so then the operator has to decide. */
+    /** Deletes a refused import, unless a shard serves: that may have acknowledged commands. */
     private Mono<Void> withdraw(GroupSpec spec, String reason) {
         return catalog.read(spec.name()).flatMap(now -> {
             List<GroupStatus> shards = List.copyOf(existingImports(now, spec));

@@ -35,7 +35,7 @@ import reactor.core.scheduler.Scheduler;
  */
 public final class GroupsBackupRun {
 
-    /** For one name. Each further one has a cause: a move, a new group of that name, or a stream that broke off. */
+    /** Counted for each name. A repetition needs a cause: a move, a new group of that name, or a broken stream. */
     private static final int MAX_ATTEMPTS = 5;
 
     private static final Duration GONE_INTERVAL = Duration.ofSeconds(1);
@@ -103,7 +103,10 @@ public final class GroupsBackupRun {
         });
     }
 
-    /** Without a confirmed list from the start, a group that does not serve may be older than the backup. */
+    /**
+     * The groups that serve and are not saved yet. If the first list was not confirmed, those that do not serve count
+     * too, because they may be older than the backup.
+     */
     private List<List<GroupStatus>> latecomers(Placement now, boolean wasListConfirmed) {
         return wanted(now).values().stream()
                 .filter(shards -> !kept.contains(nameOf(shards)) && (serve(shards) || !wasListConfirmed))
@@ -126,7 +129,7 @@ public final class GroupsBackupRun {
         if (serve(listed)) {
             return attempt(listed, attemptsLeft);
         }
-        // If they do not come to serve, the attempt reports why.
+        // Wait for the shards to serve. If they do not, the attempt reports why.
         return catalog.whileBytesFlow(
                         name, now -> CatalogCalls.count(now.groups().values(), group -> !serves(group)))
                 .onErrorComplete(RaftException.Unavailable.class)
@@ -169,7 +172,10 @@ public final class GroupsBackupRun {
         });
     }
 
-    /** Clients follow a name to its next group, whose state may be of another kind, or one of other shards. */
+    /**
+     * Whether the attempt has saved the listed groups. Clients follow a name to a new group, which may be of another
+     * kind, or have other shards.
+     */
     private static boolean isOf(List<GroupStatus> listed, Attempt attempt) {
         Map<String, ClusterId> saved = attempt.clusterIds();
         return listed.stream()
@@ -188,7 +194,7 @@ public final class GroupsBackupRun {
                 .toList();
     }
 
-    /** This only saves time. What counts is the {@link #lookUp} after the attempt. */
+    /** Completes when the catalog has none of these groups. That only saves time; {@link #lookUp} decides. */
     private Mono<Void> gone(List<GroupStatus> listed) {
         List<GroupId> ids = listed.stream().map(GroupStatus::id).toList();
         return catalog.read(nameOf(listed))

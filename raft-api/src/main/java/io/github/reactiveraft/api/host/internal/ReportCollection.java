@@ -18,10 +18,10 @@ import reactor.core.scheduler.Scheduler;
 /** Gets the reports of all members through one of them, and through others if that one does not reach all. */
 public final class ReportCollection {
 
-    /** A member waits three seconds for the others. */
+    /** Longer than the three seconds for which the asked member waits for the others. */
     private static final Duration SECOND_OPINION_TIMEOUT = Duration.ofSeconds(5);
 
-    /** One of them may be the member that was asked first. */
+    /** How many members are asked in addition. Two, because one of them may be the member that was asked first. */
     private static final int SECOND_OPINION_COUNT = 2;
 
     private ReportCollection() {}
@@ -41,7 +41,7 @@ public final class ReportCollection {
                         failure -> isOlder(failure) || failure instanceof RaftException.Unavailable,
                         refused -> through(admin, up, timers))
                 .onErrorComplete(RaftException.class);
-        // Both may have to wait for a member that is down, so they do that at the same time.
+        // The first and the second request may both have to wait for a member that is down, so they run together.
         return first.mergeWith(isAnyDown ? second : Flux.empty())
                 .collect(Collectors.toMap(
                         MemberReport::node,

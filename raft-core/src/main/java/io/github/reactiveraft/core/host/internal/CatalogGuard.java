@@ -21,7 +21,7 @@ public record CatalogGuard(CatalogMachine machine, HostParts parts, CatalogTrans
         return Mono.defer(() -> transport.running().erase(ofGroup));
     }
 
-    /** The copy has only committed changes, and can have those that a damaged log has lost. */
+    /** Advances the catalog to the host's copy, which may have committed changes that a damaged log has lost. */
     @Override
     public Mono<Void> completeRecoveredState(Scheduler loop) {
         return new IoLane(parts.io())

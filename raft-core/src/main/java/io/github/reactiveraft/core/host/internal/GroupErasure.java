@@ -39,7 +39,7 @@ final class GroupErasure {
     private final HostParts parts;
     private final Scheduler loop;
 
-    /** The hosts that were not asked. */
+    /** The hosts that were not asked, because they are members of the group. */
     private final Set<NodeId> members = new TreeSet<>();
 
     GroupErasure(
@@ -65,7 +65,7 @@ final class GroupErasure {
                 .map(leftovers -> HostErasure.extended(ofReplica, leftovers).withMembers(members));
     }
 
-    /** An outdated catalog may lack a host that has had a replica. */
+    /** The leftovers on other hosts. It needs the latest catalog, as an older one may lack such a host. */
     private Flux<String> ofOtherHosts() {
         Duration pause = parts.timing().heartbeat();
         return sync.latest()
@@ -81,7 +81,7 @@ final class GroupErasure {
                                 + " answer: see 'raft diagnose', and erase again later"));
     }
 
-    /** A replica that is no member is about to become one, or to be deleted. */
+    /** The leftovers on one host. It waits while that has a replica which is about to join, or to be deleted. */
     private Flux<String> leftoversOf(NodeId host) {
         return own.awaitUntil(Mono.defer(() -> askUnlessMember(host)), answer -> !answer.hasReplica())
                 .flatMapIterable(Answer::leftovers)

@@ -246,7 +246,7 @@ final class HeartbeatCodec {
             return length == 0 ? "" : StandardCharsets.UTF_8.decode(text).toString();
         }
 
-        /** Its code follows at the end of the message, if the sender tells codes. */
+        /** Reads a fault's text. Its code follows at the end of the message, if the sender tells codes. */
         Optional<Fault> fault() {
             return Fault.of(ProblemCode.OTHER, text());
         }

@@ -48,7 +48,7 @@ record HostErasure(
                         erasure.sessionsWithResults(), erasure.resultsExpireAt().orElse(Instant.EPOCH));
     }
 
-    /** Of all groups. Call it when the catalog has caught up: replicas that leave later are not waited for. */
+    /** The leftovers of all groups. Call it when the catalog has caught up: it awaits no replica that leaves later. */
     Mono<List<String>> ofFormerReplicas() {
         List<ReplicaSlot> former = slots.stream().filter(slot -> !isHeld(slot)).toList();
         Mono<List<ReplicaSlot>> remaining = Mono.fromSupplier(() -> former.stream()
@@ -60,7 +60,7 @@ record HostErasure(
                 .zipWhen(left -> outsideOfReplicas(group -> true), (left, rest) -> both(describe(left), rest));
     }
 
-    /** Of a group of which this host is no member. It does not wait for a replica, which may become one. */
+    /** The leftovers of a group of which this host is no member. It awaits no replica, which may become one. */
     Mono<ErasureMessages.Answer> ofGroup(String name) {
         List<ReplicaSlot> present = slots.stream()
                 .filter(slot -> slot.id.name().equals(name) && (slot.hasDirectory || !isHeld(slot)))
@@ -71,7 +71,7 @@ record HostErasure(
                 : Mono.just(new ErasureMessages.Answer(true, describe(present)));
     }
 
-    /** Those that may have the data of any group. */
+    /** The directories whose owner is unknown, so that they may have the data of any group. */
     Mono<List<String>> directoriesWithoutOwner() {
         return strayDirectories(String::isEmpty);
     }
@@ -83,7 +83,7 @@ record HostErasure(
                 .toList();
     }
 
-    /** After the replicas, because a journal stays for as long as one of them may need it. */
+    /** Erases the journals, and lists stray directories. It comes after the replicas, which may need a journal. */
     private Mono<List<String>> outsideOfReplicas(Predicate<String> isCovered) {
         List<String> ofNode = adoption.awaited().stream().toList();
         return Mono.justOrEmpty(parts.journal())
@@ -112,7 +112,7 @@ record HostErasure(
                 .then(awaitUntil(onIo(erasure::remaining), List::isEmpty));
     }
 
-    /** A directory that a replica has had at either end of the listing is no stray one. */
+    /** Names the directories that belong to no replica, neither before nor after the listing. */
     private Mono<List<String>> strayDirectories(Predicate<String> isCovered) {
         Set<GroupId> before = ids();
         return onIo(() -> parts.storage() instanceof JournalStorage files

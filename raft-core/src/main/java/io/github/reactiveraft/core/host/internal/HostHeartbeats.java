@@ -198,7 +198,7 @@ final class HostHeartbeats {
         if (replica != null
                 && replica.view().role() == Role.LEADER
                 && replica.view().term() == transfer.term()
-                // The planner knows only what holds for all groups, and hears of it a moment later.
+                // Check the successor here too: the planner knows only what holds for all groups, and late.
                 && replica.control()
                         .succession()
                         .mayLead(transfer.to(), replica.view().membership())) {

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 record HostProblems(
         HostParts parts, RunningNode<?, ?, ?> catalog, Replicas replicas, HostReadiness start, Adoption adoption) {
 
-    /** Those that none of its nodes knows. */
+    /** The host's problems that none of its nodes knows. */
     List<Problem> own() {
         List<Problem> found = new ArrayList<>(replicas.problems());
         adoption.awaited()

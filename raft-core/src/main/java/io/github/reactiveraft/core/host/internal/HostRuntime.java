@@ -248,7 +248,7 @@ public final class HostRuntime implements RaftHost {
                 .encode();
     }
 
-    /** On the host's loop. */
+    /** Adds the leftovers of former replicas to the catalog's erasure; on the host's loop. */
     Mono<Erasure> erase(Erasure ofCatalog) {
         return erasure.ofFormerReplicas().map(leftovers -> HostErasure.extended(ofCatalog, leftovers));
     }

@@ -111,7 +111,7 @@ final class Imports {
                 && slot.replica.imported().isPending();
     }
 
-    /** No shard may serve while another one can still be refused. */
+    /** The shards that can still be refused. No shard of the import may serve while there are any. */
     private List<ReplicaSlot> unplacedShards(GroupSpec spec) {
         return catalog.named(spec.name()).stream()
                 .filter(shard -> shard.isImporting() && shard.target().isEmpty())
@@ -139,7 +139,7 @@ final class Imports {
         }
     }
 
-    /** The log of an imported group begins with its snapshot. */
+    /** Whether the imported state is loaded. The log begins with its snapshot, so any applied index shows that. */
     private static boolean hasState(HostedReplica replica) {
         return replica.node().status().lastApplied() > 0;
     }

@@ -29,7 +29,7 @@ final class ReplicaSlot {
     /** Whether it is being started, closed or deleted. */
     boolean isBusy;
 
-    /** The first attempt to delete it does not wait for the pause after a failed start. */
+    /** Whether a deletion was tried. The first one does not wait for the pause after a failed start. */
     boolean hasTriedDeletion;
 
     /** Why the replica does not run, or empty. */

@@ -273,7 +273,7 @@ final class Replicas {
                     replica.started(node);
                     slot.replica = replica;
                     slot.hasDirectory = true;
-                    // It may have been refused with another shard during its start.
+                    // While it started, the replica may have been refused together with another shard.
                     slot.problem = slot.refusal;
                     imports.started(replica);
                     running.add(replica);

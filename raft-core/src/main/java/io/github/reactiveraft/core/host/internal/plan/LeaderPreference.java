@@ -57,7 +57,7 @@ record LeaderPreference(ClusterView view, CatalogGroup group) {
         return required;
     }
 
-    /** Voters keep their votes. Among equal hosts, the groups take turns, so that shards have different leaders. */
+    /** Chooses hosts, present voters first. Groups take turns among equal hosts, so shards get different leaders. */
     private List<NodeId> best(List<NodeId> hosts, int count) {
         List<NodeId> inTurn = new ArrayList<>(hosts);
         Collections.rotate(inTurn, Math.floorMod(group.id().number(), Math.max(1, hosts.size())));

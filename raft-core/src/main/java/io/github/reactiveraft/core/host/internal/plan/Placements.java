@@ -150,7 +150,7 @@ public final class Placements {
                                     : "Host " + id + " gets no replicas, because it cannot write: check its disk"))
                     .map(fault -> Problem.of(fault.code(), null, id, fault.text()));
         }
-        // Without a majority of the catalog, no host can be added or drained.
+        // The advice to replace the host needs a majority of the catalog, which adds and drains hosts.
         String advice = new Quorum(view.members()).isReached(view::isUp)
                 ? ": if it runs, check the network, and otherwise start it. If its disk or its machine is lost, see 'Replace a host'"
                 : ", which reaches too few hosts for a majority, and may be cut off itself: check the network, and start the hosts that are down. Only if they are lost for good, see 'Recover from one host'";
@@ -185,7 +185,7 @@ public final class Placements {
         return Collections.unmodifiableSortedSet(ready);
     }
 
-    /** The first one. */
+    /** The sentence of the group's first problem. */
     public static Optional<String> problem(ClusterView view, CatalogGroup group) {
         return problems(view, group).findFirst().map(Problem::sentence);
     }
@@ -208,7 +208,7 @@ public final class Placements {
                                 name,
                                 host,
                                 "Group " + name + " on " + host + ": " + ofReplica(group, host, fault.text()))))
-                // A single node fails its liveness probe for a disabled handler, but a host does not.
+                // All are errors, even a disabled handler: no probe of a host shows that, unlike a single node's.
                 .map(problem -> problem.with(Problem.Severity.ERROR));
         return Stream.concat(ofReplicas, Stream.ofNullable(ofWholeGroup(view, group)));
     }

@@ -22,7 +22,7 @@ final class ZoneRisks {
 
     private ZoneRisks() {}
 
-    /** Balancing spreads a group over the zones, but not while it is paused or waits for a host. That is an error. */
+    /** The error for a group that balancing would spread over the zones, were it not paused or waiting for a host. */
     static @Nullable String ofDelayedBalancing(ClusterView view, CatalogGroup group) {
         if ((view.isEveryHostUp() && !view.catalog().isPaused())
                 || !group.spec().hosts().isEmpty()
@@ -52,7 +52,7 @@ final class ZoneRisks {
                 ofMajorities(view));
     }
 
-    /** The hosts of a preferred zone may have been removed, or started in another one. */
+    /** Reports a preferred zone without hosts. They may have been removed, or started in another zone. */
     private static Stream<Problem> missingZone(ClusterView view, CatalogGroup group) {
         return group.spec().preferredZone().stream()
                 .filter(zone -> group.isServing()

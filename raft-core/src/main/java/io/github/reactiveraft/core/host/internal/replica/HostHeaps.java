@@ -163,7 +163,7 @@ public final class HostHeaps {
                 .findFirst();
     }
 
-    /** Nothing is known against a host that has told no states on its heap. */
+    /** The room that another host lacks for these bytes. Empty for a host that has reported no states on its heap. */
     private Optional<Shortage> shortage(NodeId host, long bytes) {
         HeapReport report = reports.getOrDefault(host, HeapReport.NONE);
         long freeBytes = free(report).roomForImport(true);

@@ -216,19 +216,22 @@ public final class HostedReplica implements LocalReplica, GroupHost {
                 obstacle.isEmpty() && (idle.isIdle() || control().diagnosis().isReady());
         HostReport.State unready =
                 isReady || view().binding().isBound() ? HostReport.State.RUNNING : HostReport.State.EMPTY;
-        // The planner places a group when it hears of its leader.
+        // A pending import reports no leader, because the planner would then place the group.
         boolean leads = status.role() == Role.LEADER && !imported.isPending();
         return new HostReport.Replica(
                 leads ? status.term() : 0,
                 isReady ? HostReport.State.READY : unready,
-                // With a disabled handler it stays ready, as a single node does, because the others still run.
+                // A disabled handler leaves the replica ready, as on a single node: the other handlers still run.
                 obstacle.or(() -> Optional.ofNullable(execution)
                                 .flatMap(LeaderExecution::restartReason)
                                 .flatMap(reason -> Fault.of(ProblemCode.HANDLER_DISABLED, reason)))
                         .or(() -> Fault.of(ProblemCode.MOVE_REFUSED, leads ? moveRefusal : "")));
     }
 
-    /** Commands wait while a large state is loaded. The planner would give up a new replica for that problem. */
+    /**
+     * Whether the state machine's tasks wait too long. Loading a large state does not count, because the planner would
+     * give up a new replica for that.
+     */
     private boolean isMachineBehind() {
         GroupContext context = control().context();
         return context.threads().delay().compareTo(context.timing().diskStall()) > 0 && !copies.hasLoadedLately();

@@ -41,7 +41,7 @@ public final class ImportLoad {
         heap.importing(false);
     }
 
-    /** Other groups have states on this heap. After a copy, they must still have room for writes. */
+    /** Notes that other groups have states on this heap. A copy must leave them room for writes. */
     public void spareOthers(boolean isOfCopy) {
         hasNeighbours = true;
         isCopy = isOfCopy;
@@ -65,7 +65,7 @@ public final class ImportLoad {
         return read == 0 ? 0 : (long) (heap.stateBytes() * Math.max(1, (double) snapshotBytes / read));
     }
 
-    /** Failing the restore would make the replica look damaged, so its chunks merely stop coming. */
+    /** Passes on chunks while the state fits, and then just stops: a failure would make the replica look damaged. */
     Flux<ByteBuffer> admit(Flux<ByteBuffer> chunks, long byteCount) {
         if (!isPending()) {
             return chunks;
@@ -81,7 +81,7 @@ public final class ImportLoad {
             hasStopped = true;
             return Mono.never();
         }
-        // A state machine tells the size of the earlier chunks when it gets the next one.
+        // Only earlier chunks count as read, because a state machine tells their size when it gets the next one.
         readBytes.set(givenBytes.getAndAdd(chunk.remaining()));
         return Mono.just(chunk);
     }
