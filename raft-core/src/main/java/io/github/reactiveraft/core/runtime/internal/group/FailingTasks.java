@@ -96,6 +96,11 @@ public final class FailingTasks {
                     new Failing(lacksSpace ? ProblemCode.NO_SPACE : ProblemCode.TASK_FAILING, problem), time.nanos());
         }
 
+        /** A retry is under way, and has not got as far as the failure, which therefore does not expire yet. */
+        public void renew() {
+            failing().ifPresent(present -> latest = new Failure(present, time.nanos()));
+        }
+
         public void succeeded() {
             if (latest != null) {
                 problem().ifPresent(former -> LOG.info("node={} no longer has this problem: it {}", node, former));

@@ -139,16 +139,20 @@ public final class Applier<C, R> {
                 .doOnError(failure -> digests.forget())
                 .doOnNext(slice -> {
                     endJoinIfOver();
-                    appliedAt = group.time().nanos();
-                    isSilent = false;
-                    silences.wake();
+                    beginPeriod();
                     sessionCount = replica.sessionCount();
                     group.heap().keepsReplies(replica.replyBytes());
                     loaded = loaded.lastIndex() > lastApplied ? loaded : EntryBatch.empty();
                 });
     }
 
-    /** Never ends. It has a digest taken when no entry has come for a period, and has no timer after that. */
+    private void beginPeriod() {
+        appliedAt = group.time().nanos();
+        isSilent = false;
+        silences.wake();
+    }
+
+    /** Never ends. It has a digest taken when no entry has come for a period, and has no timer once that succeeds. */
     public Flux<Void> silences() {
         return silences.rounds(this::awaitSilence);
     }
@@ -210,7 +214,12 @@ public final class Applier<C, R> {
         return group.threads()
                 .look(() -> Optional.ofNullable(digests.take()))
                 .publishOn(group.loop())
-                .doOnNext(taken -> digests.keep(taken.orElse(null)))
+                .doOnNext(taken -> {
+                    digests.keep(taken.orElse(null));
+                    if (digests.needsRetry()) {
+                        beginPeriod();
+                    }
+                })
                 .then(Mono.empty());
     }
 

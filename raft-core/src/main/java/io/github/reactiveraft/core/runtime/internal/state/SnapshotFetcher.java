@@ -54,6 +54,8 @@ public final class SnapshotFetcher {
     private boolean isStaged;
     private final FailingTasks.Task keeping;
     private long notBefore;
+    private long writtenBytes;
+    private long failedAtBytes;
 
     public SnapshotFetcher(GroupContext group, GroupStorage storage, RaftTransport transport) {
         this.group = group;
@@ -119,11 +121,17 @@ public final class SnapshotFetcher {
                 .concatMap(
                         chunk -> storage.onIo(() -> write(fetch, receiver, chunk))
                                 .publishOn(group.loop())
-                                .doOnNext(hasSkipped -> group.host()
-                                        .onFetched(
-                                                chunk.offset() + chunk.bytes().length(), fetch.byteCount())),
+                                .doOnNext(hasSkipped -> onWritten(fetch, chunk)),
                         ahead)
                 .takeUntil(hasSkipped -> hasSkipped);
+    }
+
+    private void onWritten(Fetch fetch, SnapshotPiece chunk) {
+        writtenBytes = chunk.offset() + chunk.bytes().length();
+        group.host().onFetched(writtenBytes, fetch.byteCount());
+        if (chunk.offset() <= failedAtBytes) {
+            keeping.renew();
+        }
     }
 
     private Mono<SnapshotStaged> retryLater(Fetch fetch, Throwable failure) {
@@ -139,6 +147,7 @@ public final class SnapshotFetcher {
     /** Logs once: the leader announces with every heartbeat, which must not fill the log files of a full disk. */
     private void pause(Fetch fetch, Throwable failure) {
         notBefore = group.time().nanos() + PAUSE.toNanos();
+        failedAtBytes = writtenBytes;
         if (failure instanceof StorageException full && StorageFailures.isPassing(failure)) {
             withoutRoom.emitNext(full, FAIL_FAST);
         }

@@ -33,6 +33,9 @@ public record SnapshotRequests(
     private Mono<SnapshotMeta> adopted(long index, long failureCount) {
         SnapshotMeta newest = catalog.newest();
         if (newest != null && newest.index() >= index) {
+            if (newest.index() >= applier.lastApplied()) {
+                taker.onStateCovered();
+            }
             return Mono.just(newest);
         }
         if (index == 0) {

@@ -130,6 +130,11 @@ public final class SnapshotTaker {
         return failureCount;
     }
 
+    /** A snapshot has the whole state, so a failure of an earlier one no longer matters. */
+    void onStateCovered() {
+        taking.succeeded();
+    }
+
     boolean isFailing() {
         return taking.problem().isPresent();
     }
@@ -221,7 +226,8 @@ public final class SnapshotTaker {
     private Mono<SnapshotTaken> giveUp(String what, @Nullable Throwable cause) {
         taking.failed(
                 "cannot " + what + " a snapshot of its state (" + cause
-                        + "), so its log grows: remove the cause, and it tries again by itself",
+                        + "), as of its last attempt, so its log grows: remove the cause. It tries again by itself, or at"
+                        + " once with 'raft snapshot --node " + group.self() + "'",
                 cause);
         failureCount++;
         lastFailure = String.valueOf(cause);

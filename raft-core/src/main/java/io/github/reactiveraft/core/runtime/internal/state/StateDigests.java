@@ -142,6 +142,7 @@ public final class StateDigests<R> {
         lastIndex = entry.index();
         lastTerm = entry.term();
         isAtLastEntry = true;
+        digesting.succeeded();
     }
 
     /** Whether no entry may be applied for now; from any thread. */
@@ -198,6 +199,8 @@ public final class StateDigests<R> {
             digesting.succeeded();
             return new Digest(entry.index(), true, value.value());
         } catch (Throwable thrown) {
+            // Before the first command, entries are applied without a note, so this one may not stay the last.
+            last = hasState ? applied : null;
             digesting.failed(
                     "has no digest of its state, and cannot tell whether it is that of the others: correct "
                             + culprit + ", which has thrown "
@@ -206,6 +209,11 @@ public final class StateDigests<R> {
                     thrown);
             return null;
         }
+    }
+
+    /** Whether the digest after the latest entry has failed, so that {@link #take} would try it again. */
+    boolean needsRetry() {
+        return last != null && digesting.problem().isPresent();
     }
 
     /** Takes a last digest for the next start, if the state has changed. The node must apply no more entries. */
