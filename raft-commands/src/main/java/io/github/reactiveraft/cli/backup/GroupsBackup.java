@@ -121,6 +121,9 @@ public final class GroupsBackup {
             GroupsBackupRun.Result result =
                     await(GroupsBackupRun.of(hosts, now, names, this::save, SharedSchedulers.timers()));
             result.deleted().forEach(name -> listener.onWarning(name + " was deleted, so the backup leaves it out"));
+            result.tooNew()
+                    .forEach(name -> listener.onWarning(name + " was created during the backup and could not be saved,"
+                            + " so the backup leaves it out: see 'raft groups --problems'"));
             missing.addAll(result.unsaved());
             if (names.isEmpty() && !result.isListConfirmed()) {
                 listener.onWarning(

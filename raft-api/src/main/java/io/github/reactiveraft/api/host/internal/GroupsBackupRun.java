@@ -30,8 +30,8 @@ import reactor.core.scheduler.Scheduler;
 
 /**
  * Decides which groups one backup has, while groups are created, deleted and moved. It owes those that exist at its
- * start, and those that serve when these are done. Only a linearizable read of the catalog releases it from one: no
- * failure does, and no host's own copy of the catalog.
+ * start, and tries those that serve when these are done. Only a linearizable read of the catalog releases it from one:
+ * no failure does, and no host's own copy of the catalog.
  */
 public final class GroupsBackupRun {
 
@@ -47,15 +47,18 @@ public final class GroupsBackupRun {
     private final Set<String> kept = new TreeSet<>();
     private final SortedSet<String> deleted = new TreeSet<>();
     private final SortedSet<String> unsaved = new TreeSet<>();
+    private final SortedSet<String> tooNew = new TreeSet<>();
 
     /**
      * What became of the names of which no attempt was kept.
      *
      * @param deleted those that the catalog no longer had
      * @param unsaved those that may exist
+     * @param tooNew those that were created during the backup and could not be saved, which it does not owe
      * @param isListConfirmed false if the catalog had no leader, so that there may be groups which nobody has named
      */
-    public record Result(SortedSet<String> deleted, SortedSet<String> unsaved, boolean isListConfirmed) {}
+    public record Result(
+            SortedSet<String> deleted, SortedSet<String> unsaved, SortedSet<String> tooNew, boolean isListConfirmed) {}
 
     private GroupsBackupRun(CatalogCalls catalog, Scheduler timers, GroupsSaver saver, Collection<String> names) {
         this.catalog = catalog;
@@ -85,7 +88,7 @@ public final class GroupsBackupRun {
     private static Mono<Result> ofSingleNodes(Placement known, GroupsSaver saver) {
         return Flux.fromIterable(known.groups().values())
                 .concatMap(group -> saver.save(group.spec(), Mono.never()).flatMap(Attempt::keep))
-                .then(Mono.fromSupplier(() -> new Result(new TreeSet<>(), new TreeSet<>(), true)));
+                .then(Mono.fromSupplier(() -> new Result(new TreeSet<>(), new TreeSet<>(), new TreeSet<>(), true)));
     }
 
     private Mono<Result> run(Placement known) {
@@ -97,9 +100,9 @@ public final class GroupsBackupRun {
                             .toList());
             return saveAll(owed.values())
                     .then(confirmed())
-                    .delayUntil(last -> saveAll(
-                            last.map(now -> latecomers(now, first.isPresent())).orElse(List.of())))
-                    .map(last -> new Result(deleted, unsaved, first.isPresent() || last.isPresent()));
+                    .delayUntil(last -> last.map(now -> saveLatecomers(now, first.isPresent()))
+                            .orElse(Mono.empty()))
+                    .map(last -> new Result(deleted, unsaved, tooNew, first.isPresent() || last.isPresent()));
         });
     }
 
@@ -107,10 +110,15 @@ public final class GroupsBackupRun {
      * The groups that serve and are not saved yet. If the first list was not confirmed, those that do not serve count
      * too, because they may be older than the backup.
      */
-    private List<List<GroupStatus>> latecomers(Placement now, boolean wasListConfirmed) {
-        return wanted(now).values().stream()
+    private Mono<Void> saveLatecomers(Placement now, boolean wasListConfirmed) {
+        List<List<GroupStatus>> late = wanted(now).values().stream()
                 .filter(shards -> !kept.contains(nameOf(shards)) && (serve(shards) || !wasListConfirmed))
                 .toList();
+        late.stream()
+                .map(GroupsBackupRun::nameOf)
+                .filter(name -> wasListConfirmed && !unsaved.contains(name))
+                .forEach(tooNew::add);
+        return saveAll(late).doOnSuccess(none -> unsaved.removeAll(tooNew));
     }
 
     /** Groups that are still being created come last, so that waiting for them delays no other. */
@@ -155,12 +163,13 @@ public final class GroupsBackupRun {
         if (attemptsLeft > 0 && (attempt.wasCutOff() || haveChanged(listed, now))) {
             return attempt.discard().then(Mono.defer(() -> save(now, attemptsLeft)));
         }
-        return isOf(listed, attempt) ? keep(listed, attempt) : attempt.discard();
+        return isOf(listed, attempt) && !tooNew.contains(nameOf(listed)) ? keep(listed, attempt) : attempt.discard();
     }
 
     private Mono<Void> keep(List<GroupStatus> listed, Attempt attempt) {
         return attempt.keep().doOnSuccess(none -> {
             unsaved.remove(nameOf(listed));
+            tooNew.remove(nameOf(listed));
             kept.add(nameOf(listed));
         });
     }
@@ -168,6 +177,7 @@ public final class GroupsBackupRun {
     private Mono<Void> leaveOut(String name) {
         return Mono.fromRunnable(() -> {
             unsaved.remove(name);
+            tooNew.remove(name);
             deleted.add(name);
         });
     }

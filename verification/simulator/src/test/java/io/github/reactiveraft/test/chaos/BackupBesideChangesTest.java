@@ -154,6 +154,19 @@ class BackupBesideChangesTest {
     }
 
     @Test
+    void groupThatIsCreatedMeanwhileAndCannotBeSavedIsNotOwed() {
+        groups.create(FIRST);
+
+        GroupsBackupRun.Result result = backUpAround("a", () -> {
+            groups.create(TENANT.withHosts("h3"));
+            groups.hosts.crash("h3");
+        });
+
+        assertComplete(result, "a");
+        assertThat(result.tooNew()).containsExactly("z");
+    }
+
+    @Test
     void groupThatIsBeingRestoredIsWaitedFor() {
         GroupSpec spec = groups.unpack(GroupSpec.of("orders", "large").withReplicas(2));
         groups.narrowLinks();
