@@ -7,7 +7,9 @@ import io.github.reactiveraft.api.ApplyContext;
 import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.ForwardingStateMachine;
 import io.github.reactiveraft.api.HeapBudget;
+import io.github.reactiveraft.api.LeaderExecution;
 import io.github.reactiveraft.api.SimpleStateMachine;
+import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.api.session.MemberReport;
 import io.github.reactiveraft.tables.Command;
 import io.github.reactiveraft.tables.Refusal;
@@ -15,16 +17,20 @@ import io.github.reactiveraft.tables.Service;
 import io.github.reactiveraft.tables.ServiceClient;
 import io.github.reactiveraft.tables.Table;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
@@ -84,6 +90,19 @@ class CommandAdviceTest extends HostFixture {
         }
     }
 
+    /** As an application does that measures or logs the execution. */
+    private StateMachine<?, ?, ?> wrappedJobs() {
+        return new ForwardingStateMachine<>(jobs().machine()) {
+            @Override
+            public Optional<LeaderExecution> leaderExecution() {
+                return super.leaderExecution().map(inner -> (LeaderExecution) Proxy.newProxyInstance(
+                        LeaderExecution.class.getClassLoader(),
+                        new Class<?>[] {LeaderExecution.class},
+                        (proxy, method, arguments) -> method.invoke(inner, arguments)));
+            }
+        };
+    }
+
     private Service jobs() {
         return Service.named("jobs")
                 .table(ROWS)
@@ -102,6 +121,7 @@ class CommandAdviceTest extends HostFixture {
     void startOneHost() {
         electionTimeout = ABOVE_ANY_PAUSE;
         moreKinds = server -> server.kind("jobs", group -> jobs().machine())
+                .kind("wrapped", group -> wrappedJobs())
                 .kind("text", group -> new Text())
                 .kind("lookalike", group -> new Lookalike());
         initialCount = 1;
@@ -174,6 +194,7 @@ class CommandAdviceTest extends HostFixture {
         budget.resize(room / 10 * 9);
         awaitAdvice("HEAP_LOW", "remove data");
         assertThat(raft("diagnose").err()).contains("memory budget");
+        assertThat(raft("diagnose --group main").done()).doesNotContainPattern("nothing is wrong(?! apart from)");
 
         budget.resize(room);
         awaitAdvice("HEAP_FULL", "remove data");
@@ -193,9 +214,10 @@ class CommandAdviceTest extends HostFixture {
         assertThat(problems()).isEmpty();
     }
 
-    @Test
-    void failedWorkIsListedAndRetried() {
-        create("jobs", "jobs");
+    @ParameterizedTest
+    @ValueSource(strings = {"jobs", "wrapped"})
+    void failedWorkIsListedAndRetried(String kind) {
+        create("jobs", kind);
         jobs().client(first()).submit(new Plan()).block(LIMIT);
         awaitAdvice("FAILED_WORK", "see 'raft failed --group jobs'");
         assertThat(raft("failed --group jobs").done()).contains("timer/t");

@@ -72,7 +72,7 @@ public final class DiagnoseCommand extends ConnectedCommand {
                 .findFirst();
         Diagnosis shown = first.filter(problem -> report.hasHosts() || !isSame(problem, asked))
                 .map(problem -> diagnosis(problem, report))
-                .orElse(asked);
+                .orElseGet(() -> report.problems().isEmpty() ? asked : besideWarnings(asked));
         ProblemCode code = first.map(ListedProblem::code)
                 .orElse(
                         shown.isHealthy()
@@ -93,6 +93,15 @@ public final class DiagnoseCommand extends ConnectedCommand {
         boolean isOver = shown.cause() == Diagnosis.Cause.STALLED_LATELY
                 && report.failures().isEmpty();
         return shown.isHealthy() || isOver ? ExitCodes.DONE : ExitCodes.REFUSED;
+    }
+
+    /** A member's own diagnosis leaves out the early warnings, and those of the other members. */
+    private static Diagnosis besideWarnings(Diagnosis asked) {
+        String allClear = ", and nothing is wrong";
+        return new Diagnosis(
+                asked.cause(),
+                asked.members(),
+                asked.sentence().replace(allClear, allClear + " apart from the warnings"));
     }
 
     /** Names all members that have the same problem. */

@@ -16,6 +16,7 @@ import io.github.reactiveraft.api.host.GroupStatus;
 import io.github.reactiveraft.api.host.HostAdmin;
 import io.github.reactiveraft.api.host.HostStatus;
 import io.github.reactiveraft.api.host.Placement;
+import io.github.reactiveraft.api.host.internal.CatalogCodecs;
 import io.github.reactiveraft.api.session.Problem;
 import io.github.reactiveraft.api.session.ProblemCode;
 import io.github.reactiveraft.api.session.Problems.Tree;
@@ -63,6 +64,7 @@ class HostAdviceTest {
 
     private long scale = SMALL_HEAP;
     private boolean hasBug;
+    private boolean areFiguresFailing;
     private int nextKey;
     private HostCluster hosts = cluster(3);
 
@@ -81,6 +83,14 @@ class HostAdviceTest {
             @Override
             public void drawOn(HeapBudget budget) {
                 super.drawOn(new ScaledBudget(budget, scale));
+            }
+
+            @Override
+            public Map<String, Long> figures() {
+                if (areFiguresFailing) {
+                    throw new IllegalStateException("no figures");
+                }
+                return super.figures();
             }
 
             @Override
@@ -140,6 +150,10 @@ class HostAdviceTest {
 
     private List<Tree> report() {
         hosts.advance(Duration.ofSeconds(15));
+        return reportAtOnce();
+    }
+
+    private List<Tree> reportAtOnce() {
         return hosts.drive(ProblemCheck.ofHosts(hosts.simulator().client("reader"), hosts.scheduler()))
                 .blockOptional()
                 .orElseThrow();
@@ -401,6 +415,37 @@ class HostAdviceTest {
         hosts.resumeDisk("h3");
 
         assertIsWell();
+    }
+
+    @Test
+    void hostThatMissedTheQuestionIsAskedAgain() {
+        create(A.withHosts("h1"));
+        run(hosts.backgroundClient()
+                .group(HostAdmin.CATALOG_GROUP, new CatalogCodecs())
+                .admin()
+                .transferLeadership(NodeId.of("h1")));
+        assertIsWell();
+        hosts.crash("h3");
+        assertThat(reportAtOnce().stream().flatMap(Tree::all))
+                .filteredOn(problem -> problem.code() == ProblemCode.NO_REPORT)
+                .singleElement()
+                .matches(problem -> problem.sentence().matches("h3 has given no report.*try again.*"));
+
+        assertThat(report()).map(tree -> tree.cause().code()).containsExactly(ProblemCode.UNREACHABLE);
+        hosts.restart("h3");
+
+        assertIsWell();
+    }
+
+    @Test
+    void figuresThatFailAreCorrected() {
+        create(A);
+        areFiguresFailing = true;
+        assertAdvises(ProblemCode.NO_REPORT, "check its figures()");
+
+        areFiguresFailing = false;
+
+        assertThat(reportAtOnce()).isEmpty();
     }
 
     private void zones(String... zones) {

@@ -225,7 +225,10 @@ public final class Reporter {
         return Problem.of(
                 ProblemCode.NO_REPORT,
                 new Problem.Subject(group.settings().group(), group.self(), group.self()),
-                new Problem.Wording(null, "has a state machine that has not told its figures", "try again"));
+                new Problem.Wording(
+                        null,
+                        "has a state machine that has not told its figures",
+                        "try again, and if that lasts, check its figures()"));
     }
 
     private <T> Mono<T> onDisk(Function<File, T> look) {
