@@ -194,7 +194,7 @@ class CommandAdviceTest extends HostFixture {
         budget.resize(room / 10 * 9);
         awaitAdvice("HEAP_LOW", "remove data");
         assertThat(raft("diagnose").err()).contains("memory budget");
-        assertThat(raft("diagnose --group main").done()).doesNotContainPattern("nothing is wrong(?! apart from)");
+        assertThat(raft("diagnose --group main").done()).contains("But there are warnings");
 
         budget.resize(room);
         awaitAdvice("HEAP_FULL", "remove data");

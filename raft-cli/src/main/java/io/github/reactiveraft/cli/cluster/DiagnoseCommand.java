@@ -53,7 +53,8 @@ public final class DiagnoseCommand extends ConnectedCommand {
         Diagnosis own = await(unlessSilent(client.admin().diagnose()));
         ClusterReport report =
                 ofHosts.orElseGet(() -> reportOf(client, await(client.admin().memberStatuses())));
-        return show(report, own, clusterIdOf(client));
+        boolean hidesWarnings = own.isHealthy() && !report.problems().isEmpty();
+        return show(report, hidesWarnings ? besideWarnings(own) : own, clusterIdOf(client));
     }
 
     /** @param asked of the member that was asked, which names all members with the same problem in one sentence */
@@ -72,7 +73,7 @@ public final class DiagnoseCommand extends ConnectedCommand {
                 .findFirst();
         Diagnosis shown = first.filter(problem -> report.hasHosts() || !isSame(problem, asked))
                 .map(problem -> diagnosis(problem, report))
-                .orElseGet(() -> report.problems().isEmpty() ? asked : besideWarnings(asked));
+                .orElse(asked);
         ProblemCode code = first.map(ListedProblem::code)
                 .orElse(
                         shown.isHealthy()
@@ -97,11 +98,7 @@ public final class DiagnoseCommand extends ConnectedCommand {
 
     /** A member's own diagnosis leaves out the early warnings, and those of the other members. */
     private static Diagnosis besideWarnings(Diagnosis asked) {
-        String allClear = ", and nothing is wrong";
-        return new Diagnosis(
-                asked.cause(),
-                asked.members(),
-                asked.sentence().replace(allClear, allClear + " apart from the warnings"));
+        return new Diagnosis(asked.cause(), asked.members(), asked.sentence() + ". But there are warnings");
     }
 
     /** Names all members that have the same problem. */

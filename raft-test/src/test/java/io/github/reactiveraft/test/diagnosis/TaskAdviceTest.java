@@ -86,7 +86,7 @@ class TaskAdviceTest {
     @Test
     void snapshotThatFailsLateIsTakenAtOnceByTheCommand() {
         beforeSnapshot = failureAfter(Duration.ofSeconds(10));
-        snapshot(follower);
+        beginSnapshot();
         cluster.advance(Duration.ofSeconds(11));
         beforeSnapshot = Mono.empty();
         cluster.advance(Duration.ofMinutes(1));
@@ -103,7 +103,7 @@ class TaskAdviceTest {
     @Test
     void failureOfASnapshotThatTheLeadersHasOvertakenEnds() {
         beforeSnapshot = failureAfter(Duration.ofSeconds(30));
-        snapshot(follower);
+        beginSnapshot();
         cluster.advance(Duration.ofSeconds(1));
         cluster.others(follower).forEach(other -> cluster.cut(follower, other));
         leaveFollowerBehind();
@@ -179,6 +179,10 @@ class TaskAdviceTest {
 
     private Mono<ByteBuffer> failureAfter(Duration time) {
         return Mono.delay(time, cluster.simulation.scheduler()).then(Mono.error(new IOException("no copy")));
+    }
+
+    private void beginSnapshot() {
+        cluster.node(follower).admin().takeSnapshot(NodeId.of(follower)).subscribe(taken -> {}, failure -> {});
     }
 
     private CompletableFuture<?> snapshot(String name) {

@@ -117,7 +117,7 @@ public final class GroupsBackupRun {
         late.stream()
                 .map(GroupsBackupRun::nameOf)
                 .filter(name -> wasListConfirmed && !unsaved.contains(name))
-                .forEach(tooNew::add);
+                .forEach(name -> tooNew.add(name));
         return saveAll(late).doOnSuccess(none -> unsaved.removeAll(tooNew));
     }
 
