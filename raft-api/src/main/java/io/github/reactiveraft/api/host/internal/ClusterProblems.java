@@ -99,7 +99,7 @@ public final class ClusterProblems {
                 .map(Problem::member)
                 .collect(Collectors.toSet());
         List<Problem> placed = placed(named)
-                .filter(problem -> !(problem.code() == ProblemCode.NO_LEADER && led.contains(problem.group())))
+                .filter(problem -> !(problem.code().isLackOfLeader() && led.contains(problem.group())))
                 .toList();
         Map<String, ProblemCode> ofGroups = new HashMap<>();
         placed.stream()

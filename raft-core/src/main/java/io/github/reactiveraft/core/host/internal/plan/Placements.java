@@ -259,9 +259,24 @@ public final class Placements {
         String remedy = down.isEmpty()
                 ? "if that lasts, run raft diagnose --group " + group.id().name()
                 : "start " + down;
-        return about(group, ProblemCode.NO_LEADER, " has no leader: " + remedy)
-                .with(Problem.Severity.OUTAGE)
+        boolean isHandover = isHandover(view, group);
+        return about(group, isHandover ? ProblemCode.ELECTION : ProblemCode.NO_LEADER, " has no leader: " + remedy)
+                .with(isHandover ? Problem.Severity.WARNING : Problem.Severity.OUTAGE)
                 .suspecting(group.assignment().voters());
+    }
+
+    /**
+     * Whether all voters run, and one has had a leader a moment ago. No report names a leader then, if the former one
+     * has reported since it gave way, and the new one not yet.
+     */
+    private static boolean isHandover(ClusterView view, CatalogGroup group) {
+        List<HostReport.Replica> voters = group.assignment().voters().stream()
+                .map(host -> view.replica(group, host))
+                .toList();
+        return voters.stream().anyMatch(HostReport.Replica::isReady)
+                && voters.stream()
+                        .allMatch(one ->
+                                one.problem().isEmpty() && (one.isReady() || one.state() == HostReport.State.RUNNING));
     }
 
     private static Problem about(CatalogGroup group, ProblemCode code, String predicate) {
