@@ -146,8 +146,8 @@ class CommandAdviceTest extends HostFixture {
     /** As code and text, without the warnings that the machine of the test may cause. */
     private List<String> problems() {
         return JsonMapper.shared()
-                .readTree(raft("status --json").out())
-                .get("problems")
+                .readTree(raft("hosts --json").out())
+                .get("problemDetails")
                 .valueStream()
                 .map(one -> one.get("code").asString() + " " + one.get("text").asString())
                 .filter(line -> !line.startsWith("STALLED_LATELY") && !line.startsWith("DISK_LOW"))
@@ -174,6 +174,9 @@ class CommandAdviceTest extends HostFixture {
         ServiceClient client = jobs().client(first());
         Flux.range(0, 180).concatMap(key -> client.submit(new Fill(key))).blockLast(LIMIT);
         awaitAdvice("QUOTA_LOW", "raise the quota");
+        assertThat(raft("status --json").done())
+                .as("a deploy script waits for this")
+                .contains("\"problems\":[]");
         assertThat(raft("diagnose").done()).startsWith("There are warnings");
         StepVerifier.create(Flux.range(180, 100).concatMap(key -> client.submit(new Fill(key))))
                 .expectError(Refusal.class)

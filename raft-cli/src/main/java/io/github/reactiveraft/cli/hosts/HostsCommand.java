@@ -87,6 +87,7 @@ public final class HostsCommand extends ConnectedCommand {
 
     /**
      * Prints the hosts. For {@code raft status}, the JSON has objects in {@code problems}, as it has with a main group.
+     * Scripts wait until that list is empty, so the warnings are only in {@code problemDetails}.
      */
     public static int show(ConnectedCommand command, Hosts hosts, boolean isWide, boolean isStatus) {
         Placement now = hosts.placement();
@@ -120,7 +121,7 @@ public final class HostsCommand extends ConnectedCommand {
                                 now.groups().size(),
                                 now.isBalanced(),
                                 now.isBalancingPaused(),
-                                isStatus ? report.problems() : problems,
+                                isStatus ? report.failures() : problems,
                                 hosts.clusterId(),
                                 report.problems()),
                 withClusterId(text.toString(), hosts.clusterId()));
