@@ -9,6 +9,7 @@ import io.github.reactiveraft.api.host.HostAdmin;
 import io.github.reactiveraft.api.host.HostClient;
 import io.github.reactiveraft.api.host.HostStatus;
 import io.github.reactiveraft.api.host.Placement;
+import io.github.reactiveraft.api.session.ProblemCode;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -38,10 +39,19 @@ public record Hosts(
         return catalog != null;
     }
 
-    /** False also while single nodes are becoming hosts, when the catalog does not list their group yet. */
+    /** False also while single nodes are becoming hosts, when the catalog does not list their group yet. Blocks. */
     boolean lacksMain() {
         return placement.mainGroup().isEmpty()
-                && (!placement.groups().isEmpty() || (catalog != null && catalog.isHealthy()));
+                && (!placement.groups().isEmpty() || (catalog != null && (catalog.isHealthy() || adoptsNothing())));
+    }
+
+    /** Whether hosts give reports, and none of them has the data of a single node. */
+    private boolean adoptsNothing() {
+        ClusterReport report = report().blockOptional().orElseThrow();
+        return report.members().stream().anyMatch(member -> member.release() != null)
+                && report.problems().stream()
+                        .flatMap(ListedProblem::failures)
+                        .noneMatch(problem -> problem.code() == ProblemCode.ADOPTING);
     }
 
     /** Asks all members. */
