@@ -23,7 +23,6 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.PrintWriter;
 import java.util.Optional;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -157,11 +156,9 @@ final class NodeCommand extends RunCommand<NodeCommand.Service> {
                         .tags(own)
                         .register(registry));
         options.access()
-                .ifPresent(files -> monitor(
-                        host,
-                        () -> files.hasReloadFailed()
-                                ? Optional.of("cannot use the changed tokens or roles: its log says why")
-                                : Optional.empty()));
+                .ifPresent(files -> host.monitor(() -> files.hasReloadFailed()
+                        ? Optional.of("cannot use the changed tokens or roles: its log says why")
+                        : Optional.empty()));
         return MonitoringServer.start(options.http(), host, registry)
                 .map(http -> new Service(
                         host,
@@ -169,11 +166,6 @@ final class NodeCommand extends RunCommand<NodeCommand.Service> {
                         backups == null
                                 ? Disposables.disposed()
                                 : backups.start(host, registry, own, Schedulers.single(), System::currentTimeMillis)));
-    }
-
-    /** Shows a task that keeps failing in the diagnosis and the meters of each replica of this member. */
-    static void monitor(RaftHost host, Supplier<Optional<String>> problem) {
-        host.replicas().subscribe(replica -> replica.node().monitor(problem));
     }
 
     @Override

@@ -3,8 +3,8 @@ package io.github.reactiveraft.server;
 import io.github.reactiveraft.api.host.RaftHost;
 import io.github.reactiveraft.cli.backup.GroupsBackup;
 import io.github.reactiveraft.cli.option.DurationConverter;
-import io.github.reactiveraft.core.Backups;
 import io.github.reactiveraft.core.backup.Backup;
+import io.github.reactiveraft.core.backup.internal.file.BackupFiles;
 import io.github.reactiveraft.core.backup.internal.file.BackupSchedule;
 import io.github.reactiveraft.examples.members.StartFailure;
 import io.micrometer.core.instrument.Counter;
@@ -21,9 +21,11 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 import picocli.CommandLine.Option;
 import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
 
 /** Saves the state of a node, or all groups of a host, at intervals, as its options say. */
@@ -67,7 +69,8 @@ final class ScheduledBackups {
         try {
             Files.delete(Files.createTempFile(Files.createDirectories(directory), "writable", null));
         } catch (IOException refused) {
-            throw new StartFailure("--backups needs a directory that this user may write: " + refused, refused);
+            throw new StartFailure(
+                    "--backups needs a directory that this user may write: " + BackupFiles.reason(refused), refused);
         }
     }
 
@@ -75,11 +78,12 @@ final class ScheduledBackups {
         Counter saved = registry.counter("raft.backups", tags.and("outcome", "saved"));
         Counter failed = registry.counter("raft.backups", tags.and("outcome", "failed"));
         AtomicReference<Optional<String>> problem = new AtomicReference<>(Optional.empty());
-        NodeCommand.monitor(host, problem::get);
-        Flux<Path> schedule = schedule(host, wallMillis, failure -> {
+        host.monitor(problem::get);
+        Flux<Path> schedule = schedule(host, timers, wallMillis, failure -> {
             failed.increment();
-            problem.set(Optional.of("has failed to save its latest backup: " + failure.getMessage()));
-            LOG.warn("No backup this time, the next is due in {}: {}", interval, failure.getMessage());
+            LOG.atLevel(Optional.empty().equals(problem.get()) ? Level.WARN : Level.DEBUG)
+                    .log("No backup this time, will keep trying: {}", failure.getMessage());
+            problem.set(Optional.of("has failed to save its latest backup, and keeps trying: " + failure.getMessage()));
         });
         // An attempt before the other members are up would fail, and cost a whole interval.
         return Flux.interval(READY_POLL, timers)
@@ -99,17 +103,18 @@ final class ScheduledBackups {
     }
 
     /** The backup of a node is one file, because that is what its restore takes. */
-    private Flux<Path> schedule(RaftHost host, LongSupplier wallMillis, Consumer<Throwable> onFailure) {
+    private Flux<Path> schedule(
+            RaftHost host, Scheduler timers, LongSupplier wallMillis, Consumer<Throwable> onFailure) {
+        BackupSchedule schedule = new BackupSchedule(directory, interval, keepCount, wallMillis, true);
         return host.singleNode()
-                .map(node -> Backups.schedule(
-                                node.admin().takeBackup(), node.clusterIds(), directory, interval, keepCount, onFailure)
+                .map(node -> schedule.run(
+                                node.admin().takeBackup(),
+                                node.clusterIds(),
+                                pause -> Mono.delay(pause, timers),
+                                onFailure)
                         .map(Backup::file))
                 .orElseGet(() -> GroupsBackup.schedule(
-                        host,
-                        List.of(),
-                        new BackupSchedule(directory, interval, keepCount, wallMillis),
-                        warning -> LOG.warn("{}", warning),
-                        onFailure));
+                        host, List.of(), schedule, warning -> LOG.warn("{}", warning), onFailure));
     }
 
     private static boolean hasGroupWithLeader(RaftHost host) {

@@ -7,6 +7,9 @@ import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.api.ReportedProblem;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
+import reactor.core.Disposable;
+import reactor.core.Disposables;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
@@ -57,6 +60,14 @@ public interface RaftHost extends HostClient {
      */
     default List<ReportedProblem> reportedProblems() {
         return List.of();
+    }
+
+    /**
+     * Like {@link RaftNode#monitor}, but for a task of the whole host. The reports list it once, and without a group.
+     * The library's hosts override the default implementation, which does nothing.
+     */
+    default Disposable monitor(Supplier<Optional<String>> problem) {
+        return Disposables.single();
     }
 
     /**

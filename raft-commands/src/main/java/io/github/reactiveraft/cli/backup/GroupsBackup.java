@@ -15,6 +15,7 @@ import io.github.reactiveraft.api.session.MemberReport;
 import io.github.reactiveraft.api.session.SharedSchedulers;
 import io.github.reactiveraft.core.backup.Backup;
 import io.github.reactiveraft.core.backup.BackupProgress;
+import io.github.reactiveraft.core.backup.internal.file.BackupFiles;
 import io.github.reactiveraft.core.backup.internal.file.BackupSchedule;
 import io.github.reactiveraft.core.storage.Disk;
 import java.io.IOException;
@@ -144,7 +145,8 @@ public final class GroupsBackup {
                             featureLevels())
                     .write(directory);
         } catch (IOException failed) {
-            throw new UncheckedIOException("Cannot write into " + directory + ": " + failed, failed);
+            throw new UncheckedIOException(
+                    "Cannot write into " + directory + ": " + BackupFiles.reason(failed), failed);
         }
         return defect();
     }
@@ -197,7 +199,8 @@ public final class GroupsBackup {
                 .subscribeOn(Schedulers.boundedElastic())
                 .onErrorMap(
                         IOException.class,
-                        failed -> new UncheckedIOException("Cannot write a backup: " + failed, failed));
+                        failed -> new UncheckedIOException(
+                                "Cannot write a backup: " + BackupFiles.reason(failed), failed));
     }
 
     /** Adds the result of an attempt to this backup, if it is kept. */

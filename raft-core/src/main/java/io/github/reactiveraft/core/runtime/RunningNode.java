@@ -239,7 +239,7 @@ public final class RunningNode<C, Q, R> implements RaftNode<C, Q, R> {
 
     @Override
     public Disposable monitor(Supplier<Optional<String>> problem) {
-        return failing.monitor(Objects.requireNonNull(problem, "problem"));
+        return failing.monitor(Objects.requireNonNull(problem, "problem"), false);
     }
 
     @Override

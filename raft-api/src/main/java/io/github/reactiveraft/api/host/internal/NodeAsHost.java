@@ -14,6 +14,8 @@ import io.github.reactiveraft.api.host.RaftHost;
 import io.github.reactiveraft.api.session.UserCodeGuard;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
+import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
@@ -79,6 +81,11 @@ public final class NodeAsHost extends SingleGroupClient implements RaftHost {
     @Override
     public List<ReportedProblem> reportedProblems() {
         return node.reportedProblems();
+    }
+
+    @Override
+    public Disposable monitor(Supplier<Optional<String>> problem) {
+        return node.monitor(problem);
     }
 
     @Override

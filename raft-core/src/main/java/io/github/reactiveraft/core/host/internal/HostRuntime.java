@@ -44,6 +44,7 @@ import io.github.reactiveraft.core.runtime.internal.loop.RaftLoop;
 import io.github.reactiveraft.core.storage.internal.journal.HostJournal;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -364,6 +365,23 @@ public final class HostRuntime implements RaftHost {
     @Override
     public List<ReportedProblem> reportedProblems() {
         return ReportedCause.among(problems.all(view));
+    }
+
+    /** Each replica has the task too, so that its diagnosis and its meters show it. */
+    @Override
+    public Disposable monitor(Supplier<Optional<String>> problem) {
+        Objects.requireNonNull(problem, "problem");
+        return replicas()
+                .ofType(HostedReplica.class)
+                .<RunningNode<?, ?, ?>>map(HostedReplica::node)
+                .startWith(List.of(node))
+                .flatMap(
+                        one -> Mono.using(
+                                () -> one.control().context().failing().monitor(problem, true),
+                                task -> one.terminated().onErrorComplete(),
+                                Disposable::dispose),
+                        Integer.MAX_VALUE)
+                .subscribe();
     }
 
     @Override

@@ -10,8 +10,14 @@ import io.github.reactiveraft.core.storage.DiskFullException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +34,11 @@ public final class BackupFiles {
 
     /** Chunks that are asked for ahead of the disk. */
     private static final int WINDOW = 16;
+
+    private static final Map<Class<?>, String> REASONS = Map.of(
+            AccessDeniedException.class, "Permission denied",
+            NoSuchFileException.class, "No such file or directory",
+            FileAlreadyExistsException.class, "File exists");
 
     private final Path directory;
     private final Disk disk;
@@ -144,7 +155,16 @@ public final class BackupFiles {
     static StorageException failed(String what, IOException cause) {
         return new StorageException(
                 cause instanceof DiskFullException ? StorageException.Reason.FULL : StorageException.Reason.IO,
-                what + " failed: " + cause + ". Check the path, permissions, free space and the device",
+                what + " failed: " + reason(cause) + ". Check the path, permissions, free space and the device",
                 cause);
+    }
+
+    /** The words of the operating system. For some errors, Java leaves them out, and gives only the path. */
+    public static String reason(IOException cause) {
+        if (cause instanceof FileSystemException ofFile && ofFile.getReason() == null) {
+            String words = REASONS.get(cause.getClass());
+            return words == null ? cause.toString() : cause.getMessage() + ": " + words;
+        }
+        return Objects.requireNonNullElse(cause.getMessage(), cause.toString());
     }
 }

@@ -10,9 +10,12 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -24,11 +27,18 @@ import reactor.core.publisher.Mono;
 /** Saves backups into a directory at intervals. Deletes old ones only after a new one is safe. */
 public final class BackupSchedule {
 
+    private static final Duration SHORTEST_RETRY = Duration.ofSeconds(10);
+
+    /** The pause before a retry is so many times as long as the failed attempt, which limits the load of retries. */
+    private static final int RETRY_FACTOR = 10;
+
     private final BackupFiles files;
     private final ScheduleDirectory directory;
     private final Duration interval;
     private final int keepCount;
     private final LongSupplier wallMillis;
+    private final boolean retries;
+    private volatile Instant lastIncomplete = Instant.MIN;
 
     /**
      * What became of a backup of groups.
@@ -39,6 +49,11 @@ public final class BackupSchedule {
     public record Outcome(Set<String> groups, @Nullable String defect) {}
 
     public BackupSchedule(Path directory, Duration interval, int keepCount, LongSupplier wallMillis) {
+        this(directory, interval, keepCount, wallMillis, false);
+    }
+
+    /** @param retries whether a failed attempt is repeated before the interval has passed */
+    public BackupSchedule(Path directory, Duration interval, int keepCount, LongSupplier wallMillis, boolean retries) {
         if (interval.toMillis() < 1 || keepCount < 1) {
             throw new IllegalArgumentException(
                     "A schedule needs an interval of 1 ms or more and keeps 1 backup or more, not " + interval + " and "
@@ -49,6 +64,7 @@ public final class BackupSchedule {
         this.interval = interval;
         this.keepCount = keepCount;
         this.wallMillis = wallMillis;
+        this.retries = retries;
     }
 
     /**
@@ -82,6 +98,9 @@ public final class BackupSchedule {
         Mono<Path> attempt = Mono.fromSupplier(this::now).flatMap(time -> {
             String partial = ScheduleDirectory.name(time, ScheduleDirectory.GROUPS + PartialBackup.SUFFIX);
             return save.apply(files.path(partial))
+                    .flatMap(outcome -> outcome.defect() != null && isEarlyRetry(time)
+                            ? Mono.error(new RaftException.Rejected(outcome.defect(), null))
+                            : Mono.just(outcome))
                     .onErrorResume(failure -> discard(partial).then(Mono.error(failure)))
                     .flatMap(outcome -> files.call(disk -> finish(partial, time, outcome))
                             .flatMap(saved -> outcome.defect() == null
@@ -97,8 +116,15 @@ public final class BackupSchedule {
             Flux<ClusterId> clusterIds,
             Function<Duration, Mono<?>> pause,
             Consumer<Throwable> onFailure) {
-        Mono<T> one = attempt.onErrorResume(
-                BackupSchedule::mayPass, failure -> Mono.fromRunnable(() -> onFailure.accept(failure)));
+        Flux<T> oneWithPause = Flux.defer(() -> {
+            Instant start = now();
+            AtomicReference<Duration> next = new AtomicReference<>(interval);
+            return attempt.onErrorResume(BackupSchedule::mayPass, failure -> {
+                        next.set(pauseAfterFailure(Duration.between(start, now())));
+                        return Mono.fromRunnable(() -> onFailure.accept(failure));
+                    })
+                    .concatWith(Mono.defer(() -> pause.apply(next.get())).then(Mono.empty()));
+        });
         // The newest backup may be of another cluster. Once the id is known, the newest one of its own can only be
         // older.
         Mono<?> dueForAny = files.call(disk -> firstPause(Optional.empty())).flatMap(pause);
@@ -108,9 +134,17 @@ public final class BackupSchedule {
                         .thenReturn(id))
                 .concatWith(Mono.never())
                 .next();
-        return Mono.firstWithSignal(dueForAny.then(), dueForOwn.then())
-                .then(one)
-                .concatWith(Mono.defer(() -> pause.apply(interval)).then(one).repeat());
+        return Mono.firstWithSignal(dueForAny.then(), dueForOwn.then()).thenMany(oneWithPause.repeat());
+    }
+
+    private Duration pauseAfterFailure(Duration took) {
+        Duration soon = Collections.max(List.of(SHORTEST_RETRY, took.multipliedBy(RETRY_FACTOR)));
+        return retries && soon.compareTo(interval) < 0 ? soon : interval;
+    }
+
+    /** Only one incomplete backup of each interval stays, or else the retries would push out the older ones. */
+    private boolean isEarlyRetry(Instant time) {
+        return retries && !time.isBefore(lastIncomplete) && time.isBefore(lastIncomplete.plus(interval));
     }
 
     private static boolean mayPass(Throwable failure) {
@@ -144,6 +178,7 @@ public final class BackupSchedule {
         String name = ScheduleDirectory.name(
                 time, outcome.defect() == null ? ScheduleDirectory.GROUPS : ScheduleDirectory.INCOMPLETE);
         directory.rename(partial, name);
+        lastIncomplete = outcome.defect() == null ? Instant.MIN : time;
         return prune(name, outcome.groups()::contains);
     }
 

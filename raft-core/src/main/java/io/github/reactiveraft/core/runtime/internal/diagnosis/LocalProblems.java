@@ -194,9 +194,10 @@ public final class LocalProblems {
     /** What goes wrong while the node serves. */
     List<Problem> inBackground(NodeFacts facts) {
         List<Problem> found = new ArrayList<>();
-        group.failing()
-                .problems()
-                .forEach(task -> found.add(facts.own(task.code(), group.self() + " " + task.description())));
+        group.failing().problems().forEach(task -> {
+            Problem problem = facts.own(task.code(), group.self() + " " + task.description());
+            found.add(task.isOfHost() ? problem.with(new Problem.Subject(null, group.self(), group.self())) : problem);
+        });
         group.heap().quotaProblem(facts.group()).ifPresent(text -> found.add(facts.own(ProblemCode.QUOTA_FULL, text)));
         sources.execution()
                 .flatMap(LeaderExecution::restartReason)

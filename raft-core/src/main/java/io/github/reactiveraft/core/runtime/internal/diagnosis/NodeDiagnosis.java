@@ -5,6 +5,7 @@ import io.github.reactiveraft.api.Diagnosis;
 import io.github.reactiveraft.api.Health.Readiness;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.Role;
+import io.github.reactiveraft.api.host.HostAdmin;
 import io.github.reactiveraft.api.model.RaftRequest.GetStatus;
 import io.github.reactiveraft.api.model.RaftResponse.Refused;
 import io.github.reactiveraft.api.model.Sender;
@@ -74,7 +75,8 @@ public final class NodeDiagnosis {
         this.publisher = publisher;
         this.contacts = contacts;
         this.local = local;
-        group.failing().monitor(transport::problem);
+        // The catalog's replica tells the problem of the transport that all groups of its host share.
+        group.failing().monitor(transport::problem, group.settings().group().equals(HostAdmin.CATALOG_GROUP));
     }
 
     /** From any thread; never blocks. */

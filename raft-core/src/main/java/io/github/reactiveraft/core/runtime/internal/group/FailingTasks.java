@@ -29,8 +29,12 @@ public final class FailingTasks {
     private final NodeTime time;
     private final List<Supplier<Optional<Failing>>> tasks = new CopyOnWriteArrayList<>();
 
-    /** A task that fails. The description follows the name of the node in a sentence. */
-    public record Failing(ProblemCode code, String description) {}
+    /**
+     * A task that fails. The description follows the name of the node in a sentence.
+     *
+     * @param isOfHost whether it is a task of the node's host, and not of its group
+     */
+    public record Failing(ProblemCode code, String description, boolean isOfHost) {}
 
     public FailingTasks(String node, NodeTime time) {
         this.node = node;
@@ -53,16 +57,17 @@ public final class FailingTasks {
     }
 
     /** Includes a task that keeps and logs its own state, until the result is disposed. */
-    public Disposable monitor(Supplier<Optional<String>> problem) {
-        return monitor(ProblemCode.TASK_FAILING, problem);
+    public Disposable monitor(Supplier<Optional<String>> problem, boolean isOfHost) {
+        return monitor(ProblemCode.TASK_FAILING, problem, isOfHost);
     }
 
-    public Disposable monitor(ProblemCode code, Supplier<Optional<String>> problem) {
+    public Disposable monitor(ProblemCode code, Supplier<Optional<String>> problem, boolean isOfHost) {
         Supplier<Optional<Failing>> guarded = () -> {
             try {
-                return Objects.requireNonNull(problem.get(), "it returned null").map(text -> new Failing(code, text));
+                return Objects.requireNonNull(problem.get(), "it returned null")
+                        .map(text -> new Failing(code, text, isOfHost));
             } catch (RuntimeException thrown) {
-                return Optional.of(new Failing(code, "cannot tell the state of a task: " + thrown));
+                return Optional.of(new Failing(code, "cannot tell the state of a task: " + thrown, isOfHost));
             }
         };
         tasks.add(guarded);
@@ -93,7 +98,8 @@ public final class FailingTasks {
             boolean lacksSpace =
                     cause instanceof StorageException storage && storage.reason() == StorageException.Reason.FULL;
             latest = new Failure(
-                    new Failing(lacksSpace ? ProblemCode.NO_SPACE : ProblemCode.TASK_FAILING, problem), time.nanos());
+                    new Failing(lacksSpace ? ProblemCode.NO_SPACE : ProblemCode.TASK_FAILING, problem, false),
+                    time.nanos());
         }
 
         /** A retry is under way, and has not got as far as the failure, which therefore does not expire yet. */

@@ -192,7 +192,7 @@ public final class NodeRuntime<C, Q, R> {
         loop.follow(replication.roles.connections().run(loop.milestones()), checked -> {});
         loop.follow(requests.speeds.run(logger), measured -> {});
         loop.follow(new MemberHeaps(group, replication.peers).run(loop.milestones()), asked -> {});
-        group.failing().monitor(ProblemCode.HEAP_FULL, group.heap()::problem);
+        group.failing().monitor(ProblemCode.HEAP_FULL, group.heap()::problem, false);
         loop.follow(requests.members.run(requests.identity::offerId).flux(), never -> {});
         loop.follow(requests.identity.events(), loop::emit);
         loop.follow(requests.diagnosis.reports(), report -> {});

@@ -1,0 +1,86 @@
+package io.github.reactiveraft.test.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.reactiveraft.api.ClusterId;
+import io.github.reactiveraft.core.Backups;
+import io.github.reactiveraft.core.backup.BackupProgress;
+import io.github.reactiveraft.core.backup.internal.file.BackupSchedule;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/** An hourly schedule that repeats failed attempts, as that of the server does. */
+class RetriedBackupTest {
+
+    private static final Duration LIMIT = Duration.ofSeconds(30);
+
+    private final AtomicLong clock = new AtomicLong(Samples.NOW.toEpochMilli());
+    private final List<Long> pauseSeconds = new CopyOnWriteArrayList<>();
+    private final List<Throwable> failures = new ArrayList<>();
+
+    private BackupSchedule schedule(Path directory) {
+        return new BackupSchedule(directory, Duration.ofHours(1), 2, clock::get, true);
+    }
+
+    private Mono<Long> pause(Duration time) {
+        pauseSeconds.add(time.toSeconds());
+        return Mono.just(clock.addAndGet(time.toMillis()));
+    }
+
+    private static Flux<ByteBuffer> chunks() {
+        return Flux.defer(() -> Flux.just(ByteBuffer.wrap(Samples.backup(ClusterId.of(1, 1), 1))));
+    }
+
+    @Test
+    void repairedDirectoryGetsItsBackupAfterTenSeconds(@TempDir Path root) throws IOException {
+        Path directory = Files.createFile(root.resolve("backups"));
+
+        schedule(directory)
+                .run(chunks(), Flux.empty(), this::pause, failure -> {
+                    failures.add(failure);
+                    assertThat(directory.toFile().delete()).isTrue();
+                })
+                .take(2)
+                .blockLast(LIMIT);
+
+        assertThat(pauseSeconds).startsWith(0L, 10L, 3600L);
+        assertThat(failures)
+                .map(Throwable::getMessage)
+                .singleElement()
+                .asString()
+                .doesNotContain("Exception");
+    }
+
+    @Test
+    void retriesAreRareIfTheyTakeLongAndKeepOneIncompleteBackupAnHour(@TempDir Path directory) {
+        schedule(directory)
+                .runForGroups(
+                        target -> Backups.save(chunks(), target.resolve("a.backup"), BackupProgress.NONE)
+                                .map(saved -> {
+                                    clock.addAndGet(Duration.ofMinutes(2).toMillis());
+                                    return new BackupSchedule.Outcome(Set.of("a", "b"), "It lacks b");
+                                }),
+                        Flux.empty(),
+                        time -> failures.size() < 5 ? pause(time) : Mono.error(new IllegalStateException("enough")),
+                        failures::add)
+                .onErrorComplete(IllegalStateException.class)
+                .blockLast(LIMIT);
+
+        assertThat(pauseSeconds).containsExactly(0L, 1200L, 1200L, 1200L, 1200L);
+        assertThat(failures).map(Throwable::getMessage).allMatch(text -> text.endsWith("It lacks b"));
+        assertThat(directory.toFile().list())
+                .containsExactlyInAnyOrder("20260301T000000.000Z.incomplete", "20260301T010600.000Z.incomplete");
+    }
+}
