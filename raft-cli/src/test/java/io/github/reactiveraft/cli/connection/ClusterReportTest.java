@@ -101,6 +101,15 @@ class ClusterReportTest {
     }
 
     @Test
+    void replicaOfADeletedGroupDoesNotAskToBeAdded() {
+        Problem ofDeleted = Problem.of(ProblemCode.NOT_ADDED, "deleted", N1, "add it");
+        Problem ofCatalog = Problem.of(ProblemCode.NOT_ADDED, "_hosts", N1, "add it");
+
+        assertThat(report(false, member(N1, -1, ofDeleted)).problems()).isEmpty();
+        assertThat(report(false, member(N1, -1, ofCatalog)).problems()).hasSize(1);
+    }
+
+    @Test
     void pageDoesNotTakeAMemberThatIsDownForAnUpgrade() {
         ClusterReport report = report(false, member(N1, -1));
 

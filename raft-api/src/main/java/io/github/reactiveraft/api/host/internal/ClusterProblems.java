@@ -259,6 +259,14 @@ public final class ClusterProblems {
     private Optional<Problem> weighed(Problem problem, @Nullable ProblemCode ofGroup) {
         ProblemCode code = problem.code();
         GroupStatus group = problem.group() == null ? null : placement.groups().get(problem.group());
+        boolean isUnlisted = hasHosts
+                && group == null
+                && problem.group() != null
+                && !HostAdmin.CATALOG_GROUP.equals(problem.group());
+        if (isUnlisted && OF_MOVES.contains(code)) {
+            // The group was deleted, and that host has not heard of it yet; or it is newer than the placement.
+            return Optional.empty();
+        }
         if (group == null || (!hasHosts && !code.isLackOfLeader())) {
             return Optional.of(problem);
         }
