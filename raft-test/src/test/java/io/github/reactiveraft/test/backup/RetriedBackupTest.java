@@ -83,4 +83,40 @@ class RetriedBackupTest {
         assertThat(directory.toFile().list())
                 .containsExactlyInAnyOrder("20260301T000000.000Z.incomplete", "20260301T010600.000Z.incomplete");
     }
+
+    @Test
+    void attemptWhoseFilesCannotBeDeletedIsRepeatedOnlyAfterAnHour(@TempDir Path directory) {
+        schedule(directory)
+                .runForGroups(
+                        target -> Backups.save(chunks(), target.resolve("nested/a.backup"), BackupProgress.NONE)
+                                .then(Mono.error(new IOException("The device has failed"))),
+                        Flux.empty(),
+                        time -> failures.size() < 2 ? pause(time) : Mono.error(new IllegalStateException("enough")),
+                        failures::add)
+                .onErrorComplete(IllegalStateException.class)
+                .blockLast(LIMIT);
+
+        assertThat(pauseSeconds).containsExactly(0L, 3600L);
+    }
+
+    /** The oldest backup cannot be deleted, because the name that it would get first is taken. */
+    @Test
+    void failureToDeleteAnOldBackupAddsOnlyOneAnHour(@TempDir Path directory) throws IOException {
+        Files.createDirectories(directory.resolve("20260301T000000.000Z.groups.partial/taken/too"));
+        Path oldest = Files.createDirectories(directory.resolve("20260301T000000.000Z.groups"));
+        Files.write(oldest.resolve("a.backup"), Samples.backup(ClusterId.of(1, 1), 1));
+
+        schedule(directory)
+                .runForGroups(
+                        target -> Backups.save(chunks(), target.resolve("a.backup"), BackupProgress.NONE)
+                                .thenReturn(new BackupSchedule.Outcome(Set.of("a"), null)),
+                        Flux.empty(),
+                        time -> failures.size() < 3 ? pause(time) : Mono.error(new IllegalStateException("enough")),
+                        failures::add)
+                .onErrorComplete(IllegalStateException.class)
+                .blockLast(LIMIT);
+
+        assertThat(failures).hasSize(3);
+        assertThat(pauseSeconds).containsExactly(3600L, 3600L, 3600L, 3600L);
+    }
 }

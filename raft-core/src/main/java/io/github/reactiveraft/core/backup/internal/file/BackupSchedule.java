@@ -119,10 +119,11 @@ public final class BackupSchedule {
         Flux<T> oneWithPause = Flux.defer(() -> {
             Instant start = now();
             AtomicReference<Duration> next = new AtomicReference<>(interval);
-            return attempt.onErrorResume(BackupSchedule::mayPass, failure -> {
-                        next.set(pauseAfterFailure(Duration.between(start, now())));
-                        return Mono.fromRunnable(() -> onFailure.accept(failure));
-                    })
+            return attempt.onErrorResume(
+                            BackupSchedule::mayPass,
+                            failure -> pauseAfterFailure(start)
+                                    .doOnNext(next::set)
+                                    .then(Mono.fromRunnable(() -> onFailure.accept(failure))))
                     .concatWith(Mono.defer(() -> pause.apply(next.get())).then(Mono.empty()));
         });
         // The newest backup may be of another cluster. Once the id is known, the newest one of its own can only be
@@ -137,9 +138,18 @@ public final class BackupSchedule {
         return Mono.firstWithSignal(dueForAny.then(), dueForOwn.then()).thenMany(oneWithPause.repeat());
     }
 
-    private Duration pauseAfterFailure(Duration took) {
+    /**
+     * An attempt that has left files behind is not repeated soon, as when an old backup cannot be deleted. The retries
+     * would fill the disk, and push out all older backups after the repair. A directory that cannot be listed takes no
+     * backup, which the attempt has reported.
+     */
+    private Mono<Duration> pauseAfterFailure(Instant start) {
+        Duration took = Duration.between(start, now());
         Duration soon = Collections.max(List.of(SHORTEST_RETRY, took.multipliedBy(RETRY_FACTOR)));
-        return retries && soon.compareTo(interval) < 0 ? soon : interval;
+        return retries && soon.compareTo(interval) < 0
+                ? files.call(disk -> directory.hasGrownSince(start) ? interval : soon)
+                        .onErrorReturn(soon)
+                : Mono.just(interval);
     }
 
     /** Only one incomplete backup of each interval stays, or else the retries would push out the older ones. */

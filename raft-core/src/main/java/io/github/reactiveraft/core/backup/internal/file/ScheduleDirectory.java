@@ -55,6 +55,13 @@ record ScheduleDirectory(Path path, Disk disk) {
                 .flatMap(name -> time(name).stream());
     }
 
+    /** Whether it has a complete or an unfinished backup of this time or later. */
+    boolean hasGrownSince(Instant start) throws IOException {
+        return names().stream()
+                .filter(name -> time(name).isPresent() || PARTIAL.matcher(name).matches())
+                .anyMatch(name -> !name.endsWith(INCOMPLETE) && name.compareTo(TIME.format(start)) > 0);
+    }
+
     /** Deletes what the newest backup replaces, and what was abandoned. The newest stays if the clock was set back. */
     void prune(String newest, BackupRetention retention, Instant now) throws IOException {
         String abandonedBefore = TIME.format(now.minus(Duration.ofDays(1)));
