@@ -32,6 +32,9 @@ class HostTaskTest extends HostFixture {
         bootstrap(1);
         Disposable task = first().monitor(() -> Optional.of("cannot save: try again"));
         assertIsReportedOnce();
+        assertThat(raft("snapshot --timeout 1s").exitCode())
+                .as("an unhealthy catalog does not prove that there is no group")
+                .isNotZero();
 
         raft("groups create a --kind echo --replicas 1").done();
         raft("groups create b --kind echo --replicas 1").done();

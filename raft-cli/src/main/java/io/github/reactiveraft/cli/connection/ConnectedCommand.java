@@ -145,11 +145,21 @@ public abstract class ConnectedCommand extends ReportingCommand {
      */
     protected final int withMainOrAll(
             ToIntFunction<Optional<Hosts>> one, ToIntFunction<Hosts> all, boolean waitsForCluster) {
+        return withMainOrAll(one, all, waitsForCluster, Hosts::lacksMain);
+    }
+
+    private int withMainOrAll(
+            ToIntFunction<Optional<Hosts>> one,
+            ToIntFunction<Hosts> all,
+            boolean waitsForCluster,
+            Predicate<Hosts> lacksMain) {
         if (isGroupGiven()) {
             return one.applyAsInt(Optional.empty());
         }
         return onHosts(
-                        hosts -> hosts.lacksMain() ? all.applyAsInt(pinned(hosts)) : one.applyAsInt(Optional.of(hosts)),
+                        hosts -> lacksMain.test(hosts)
+                                ? all.applyAsInt(pinned(hosts))
+                                : one.applyAsInt(Optional.of(hosts)),
                         // A caller that may not list the groups may still use one.
                         failure -> waitsForCluster || failure instanceof RaftException.Rejected)
                 .orElseGet(() -> one.applyAsInt(Optional.empty()));
@@ -171,7 +181,8 @@ public abstract class ConnectedCommand extends ReportingCommand {
                     }
                 },
                 all,
-                false));
+                false,
+                Hosts::showsNoMain));
     }
 
     /** For a command that reports on the cluster: if no seed answers, that is its report. */

@@ -39,10 +39,18 @@ public record Hosts(
         return catalog != null;
     }
 
-    /** False also while single nodes are becoming hosts, when the catalog does not list their group yet. Blocks. */
+    /** False also while single nodes are becoming hosts, when the catalog does not list their group yet. */
     boolean lacksMain() {
         return placement.mainGroup().isEmpty()
-                && (!placement.groups().isEmpty() || (catalog != null && (catalog.isHealthy() || adoptsNothing())));
+                && (!placement.groups().isEmpty() || (catalog != null && catalog.isHealthy()));
+    }
+
+    /**
+     * Like {@link #lacksMain}, but also true if an unhealthy catalog lists no group. That list may be incomplete, which
+     * is good enough for a report of the problems, but not for work on all groups. Blocks.
+     */
+    boolean showsNoMain() {
+        return lacksMain() || (placement.groups().isEmpty() && catalog != null && adoptsNothing());
     }
 
     /** Whether hosts give reports, and none of them has the data of a single node. */
