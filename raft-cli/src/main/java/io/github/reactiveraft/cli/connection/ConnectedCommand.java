@@ -182,7 +182,7 @@ public abstract class ConnectedCommand extends ReportingCommand {
                 },
                 all,
                 false,
-                Hosts::showsNoMain));
+                hosts -> await(hosts.showsNoMain())));
     }
 
     /** For a command that reports on the cluster: if no seed answers, that is its report. */

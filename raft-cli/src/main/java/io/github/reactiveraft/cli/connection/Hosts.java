@@ -47,15 +47,16 @@ public record Hosts(
 
     /**
      * Like {@link #lacksMain}, but also true if an unhealthy catalog lists no group. That list may be incomplete, which
-     * is good enough for a report of the problems, but not for work on all groups. Blocks.
+     * is good enough for a report of the problems, but not for work on all groups.
      */
-    boolean showsNoMain() {
-        return lacksMain() || (placement.groups().isEmpty() && catalog != null && adoptsNothing());
+    Mono<Boolean> showsNoMain() {
+        return lacksMain() || !placement.groups().isEmpty() || catalog == null
+                ? Mono.just(lacksMain())
+                : report().map(Hosts::adoptsNothing);
     }
 
     /** Whether hosts give reports, and none of them has the data of a single node. */
-    private boolean adoptsNothing() {
-        ClusterReport report = report().blockOptional().orElseThrow();
+    private static boolean adoptsNothing(ClusterReport report) {
         return report.members().stream().anyMatch(member -> member.release() != null)
                 && report.problems().stream()
                         .flatMap(ListedProblem::failures)

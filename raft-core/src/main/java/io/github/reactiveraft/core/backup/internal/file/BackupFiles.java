@@ -16,7 +16,6 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -34,11 +33,6 @@ public final class BackupFiles {
 
     /** Chunks that are asked for ahead of the disk. */
     private static final int WINDOW = 16;
-
-    private static final Map<Class<?>, String> REASONS = Map.of(
-            AccessDeniedException.class, "Permission denied",
-            NoSuchFileException.class, "No such file or directory",
-            FileAlreadyExistsException.class, "File exists");
 
     private final Path directory;
     private final Disk disk;
@@ -162,8 +156,15 @@ public final class BackupFiles {
     /** The words of the operating system. For some errors, Java leaves them out, and gives only the path. */
     public static String reason(IOException cause) {
         if (cause instanceof FileSystemException ofFile && ofFile.getReason() == null) {
-            String words = REASONS.get(cause.getClass());
-            return words == null ? cause.toString() : cause.getMessage() + ": " + words;
+            if (cause instanceof AccessDeniedException) {
+                return cause.getMessage() + ": Permission denied";
+            }
+            if (cause instanceof NoSuchFileException) {
+                return cause.getMessage() + ": No such file or directory";
+            }
+            return cause instanceof FileAlreadyExistsException
+                    ? cause.getMessage() + ": File exists"
+                    : cause.toString();
         }
         return Objects.requireNonNullElse(cause.getMessage(), cause.toString());
     }
