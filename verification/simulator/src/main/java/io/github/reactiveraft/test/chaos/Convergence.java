@@ -155,7 +155,7 @@ final class Convergence {
         Operators operators = new Operators(cluster, machines, (millis, action) -> {});
         Members wanted = operators.any(nodes);
         boolean[] isOver = new boolean[1];
-        operators.untilDone(now -> wanted).subscribe(none -> {}, cluster.simulation()::fail, () -> isOver[0] = true);
+        operators.untilDoneInTurn(wanted).subscribe(none -> {}, cluster.simulation()::fail, () -> isOver[0] = true);
         Finding.requireProgress(
                 cluster.runUntil(() -> isOver[0], CHANGE_LIMIT),
                 () -> "The members do not become " + wanted + " in " + CHANGE_LIMIT + ": " + operators.refusal()

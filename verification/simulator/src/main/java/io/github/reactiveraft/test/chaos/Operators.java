@@ -14,9 +14,11 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import reactor.core.Disposable;
 import reactor.core.Disposables;
 import reactor.core.publisher.Mono;
@@ -146,8 +148,20 @@ final class Operators {
 
     /** Orders a change through one member after the other until it is done. */
     Mono<Void> untilDone(UnaryOperator<Members> change) {
-        return Mono.defer(() -> Mono.justOrEmpty(server()))
-                .switchIfEmpty(Mono.error(() -> new RaftException.Unavailable("Nobody is up")))
+        return untilDone(change, Mono.defer(() -> Mono.justOrEmpty(server())));
+    }
+
+    /** Like {@link #untilDone(UnaryOperator)}, but it does not ask a member again that has just refused. */
+    Mono<Void> untilDoneInTurn(Members wanted) {
+        AtomicReference<@Nullable NodeId> asked = new AtomicReference<>();
+        return untilDone(
+                now -> wanted,
+                Mono.defer(() -> Mono.justOrEmpty(serverOtherThan(asked.get())))
+                        .doOnNext(node -> asked.set(node.status().node())));
+    }
+
+    private Mono<Void> untilDone(UnaryOperator<Members> change, Mono<? extends RaftNode<?, ?, ?>> server) {
+        return server.switchIfEmpty(Mono.error(() -> new RaftException.Unavailable("Nobody is up")))
                 .flatMap(node -> node.admin()
                         .members()
                         .map(change)
@@ -167,12 +181,22 @@ final class Operators {
 
     /** Any member that is up. */
     private Optional<RaftNode<?, ?, ?>> server() {
+        return serverOtherThan(null);
+    }
+
+    /** A member without a leader refuses only after its timeout, so it is asked again only if no other one is up. */
+    private Optional<RaftNode<?, ?, ?>> serverOtherThan(@Nullable NodeId refuser) {
         List<RaftNode<?, ?, ?>> members = IntStream.range(0, cluster.size())
                 .filter(node -> !cluster.checks().isOutside(cluster.id(node)))
                 .boxed()
                 .<RaftNode<?, ?, ?>>flatMap(node -> cluster.node(node).stream())
                 .toList();
-        return members.isEmpty() ? Optional.empty() : Optional.of(members.get(random.nextInt(members.size())));
+        if (members.isEmpty()) {
+            return Optional.empty();
+        }
+        int drawn = random.nextInt(members.size());
+        boolean hasRefused = members.get(drawn).status().node().equals(refuser);
+        return Optional.of(members.get(hasRefused ? (drawn + 1) % members.size() : drawn));
     }
 
     private static Members without(Members now, String node) {

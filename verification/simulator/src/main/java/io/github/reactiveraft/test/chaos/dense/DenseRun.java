@@ -136,6 +136,17 @@ public final class DenseRun {
                 .filter(some -> !some.isEmpty())
                 .map(some -> "Calls do not end: " + some));
         requireService("The cluster");
+        Duration repairAt = simulation.elapsed().plus(LIMIT.dividedBy(4));
+        while (!plan.isExtreme()
+                && workload.unfinished().isPresent()
+                && simulation.elapsed().compareTo(repairAt) < 0) {
+            simulation.advance(LOOK);
+        }
+        if (!plan.isExtreme() && workload.unfinished().isPresent()) {
+            await(
+                    "The operator's repair does not end",
+                    workload.repair(deployment.local(0).orElseThrow()));
+        }
         await(workload::unfinished);
     }
 

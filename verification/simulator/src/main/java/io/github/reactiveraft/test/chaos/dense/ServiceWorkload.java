@@ -1,9 +1,13 @@
 package io.github.reactiveraft.test.chaos.dense;
 
+import io.github.reactiveraft.api.ReadMode;
 import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.api.host.GroupId;
 import io.github.reactiveraft.api.host.HostClient;
 import io.github.reactiveraft.tables.Service;
+import io.github.reactiveraft.tables.ServiceMessage;
+import io.github.reactiveraft.tables.internal.client.Calls;
+import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
 import io.github.reactiveraft.test.chaos.verdict.Finding;
 import io.github.reactiveraft.test.load.Application;
 import java.time.Duration;
@@ -16,6 +20,8 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
 
 /**
  * The {@link ChainService} on one group or on several shards. Each timer must fire once, and the workers copy each
@@ -101,6 +107,19 @@ final class ServiceWorkload implements Workload {
         return owed.isEmpty()
                 ? Optional.empty()
                 : Optional.of(owed.size() + " commands of timers and workers are missing, such as " + owed.first());
+    }
+
+    /** A timer whose handler has exceeded the timeout is failed work until somebody retries it. */
+    @Override
+    public Mono<Void> repair(HostClient client) {
+        return Flux.fromIterable(groups().groupNames())
+                .map(name -> new Calls(client.group(name, ServiceMessage.codecs()), callers.timers()))
+                .concatMap(group -> group.read(new BuiltIn.GetFailed(""), ReadMode.LINEARIZABLE)
+                        .flatMapIterable(page -> page)
+                        .filter(failed -> failed.id().startsWith("timer/")
+                                && failed.cause().contains("handlerTimeout"))
+                        .concatMap(failed -> group.submit(new BuiltIn.RetryFailed(failed.id(), false))))
+                .then();
     }
 
     @Override

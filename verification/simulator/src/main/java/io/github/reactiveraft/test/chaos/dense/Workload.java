@@ -32,6 +32,11 @@ interface Workload {
     /** Describes the work that acknowledged commands have caused, and that is not done yet. */
     Optional<String> unfinished();
 
+    /** Does what the manual asks of an operator for work that stays {@link #unfinished}. */
+    default Mono<Void> repair(HostClient client) {
+        return Mono.empty();
+    }
+
     int judgedCount();
 
     /** One process. Its publishers fail only with findings, and with errors that no caller should ever get. */
