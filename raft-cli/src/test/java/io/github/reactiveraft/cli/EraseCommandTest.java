@@ -3,19 +3,25 @@ package io.github.reactiveraft.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.reactiveraft.api.ForwardingStateMachine;
+import io.github.reactiveraft.api.RaftClient;
+import io.github.reactiveraft.api.host.GroupSpec;
 import io.github.reactiveraft.tables.Command;
 import io.github.reactiveraft.tables.Service;
 import io.github.reactiveraft.tables.ServiceClient;
 import io.github.reactiveraft.tables.ServiceMessage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.reactivestreams.Publisher;
 import reactor.core.publisher.Mono;
 
@@ -106,6 +112,57 @@ class EraseCommandTest extends HostFixture {
     }
 
     @Test
+    void copyThatReachesAGroupWhileAnotherErasesIsListed() {
+        raft("groups create a --kind staged --replicas 1").done();
+        raft("groups create b --kind parrot --replicas 1").done();
+        beforeSnapshot = parrot.client(first(), "b")
+                .submit(new Say("hello"), DELIVERY)
+                .then()
+                .cache();
+
+        assertThat(raft("erase").done()).contains("b: copies may remain in results under the keys of a consumer's");
+    }
+
+    @Test
+    void consumersAreNamedIfTheyMayHaveReachedAGroupThatHadErased() {
+        raft("groups create a --kind staged --shards 2 --replicas 1").done();
+        assertThat(raft("erase").done()).doesNotContain("consumer");
+
+        figures = Map.of("backlog mailer", 0L);
+
+        assertThat(raft("erase").done()).containsOnlyOnce("a consumer has passed");
+        assertThat(raft("erase --group a").done()).containsOnlyOnce("a consumer has passed");
+        assertThat(raft("erase --group a.0of2").done()).doesNotContain("consumer");
+    }
+
+    /** The group b takes the place of one that the command has listed, as a group that is replaced does. */
+    @ParameterizedTest
+    @ValueSource(strings = {"b", "c"})
+    void groupThatIsCreatedMeanwhileIsErasedToo(String name) throws IOException {
+        raft("groups create b --kind echo --replicas 1").done();
+        raft("groups create z --kind staged --replicas 1").done();
+        beforeSnapshot = first().admin()
+                .deleteGroup("b")
+                .then(first().admin().createGroup(GroupSpec.of(name, "echo").withReplicas(1)))
+                .then(Mono.defer(() -> {
+                    RaftClient<String, String, String> client = first().group(name, new Echo());
+                    return client.submit("secret").then(client.submit("overwritten"));
+                }))
+                .then()
+                .cache();
+
+        raft("erase").done();
+
+        try (Stream<Path> files = Files.walk(replica(1, name))) {
+            assertThat(files.filter(Files::isRegularFile))
+                    .isNotEmpty()
+                    .allSatisfy(file -> assertThat(file)
+                            .content(StandardCharsets.ISO_8859_1)
+                            .doesNotContain("secret"));
+        }
+    }
+
+    @Test
     void expiredRowsAreListedAndAPauseIsPartOfEachEnd() {
         raft("groups create a --kind staged --replicas 1").done();
 
@@ -145,5 +202,6 @@ class EraseCommandTest extends HostFixture {
         whole.failed(1);
         assertThat(whole.out()).contains("h1 has NOT erased", aside.toString()).doesNotContain("empty");
         raft("erase --group stays").done();
+        assertThat(raft("erase --group never --timeout 1s").failed(2)).contains("know no group never");
     }
 }

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.reactiveraft.api.ApplyContext;
 import io.github.reactiveraft.api.BlockingStateMachine;
 import io.github.reactiveraft.api.ForwardingStateMachine;
+import io.github.reactiveraft.api.NodeId;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import reactor.core.publisher.Mono;
@@ -18,6 +20,7 @@ class EraseFiguresTest extends HostFixture {
 
     private volatile CompletableFuture<Boolean> secondHostMayApply = CompletableFuture.completedFuture(true);
     private volatile boolean hasFigures = true;
+    private final AtomicBoolean transfersWhenAsked = new AtomicBoolean();
 
     /** Has an expired row from the command "expire" on. */
     private final class Store extends ForwardingStateMachine<String, String, String>
@@ -42,10 +45,17 @@ class EraseFiguresTest extends HostFixture {
 
         @Override
         public Map<String, Long> figures() {
+            if (host == 1 && transfersWhenAsked.getAndSet(false)) {
+                first().group("a", new Echo())
+                        .admin()
+                        .transferLeadership(NodeId.of("h2"))
+                        .block(LIMIT);
+                secondHostMayApply.complete(true);
+            }
             if (!hasFigures) {
                 throw new IllegalStateException("The figures cannot be read");
             }
-            return hasExpiredRow ? Map.of("copies expired-rows", 1L) : Map.of("used", 0L);
+            return hasExpiredRow ? Map.of("copies expired-rows", 1L) : Map.of("failed", 1L);
         }
 
         @Override
@@ -69,24 +79,48 @@ class EraseFiguresTest extends HostFixture {
                 .done();
     }
 
-    @Test
-    void newLeaderThatIsBehindHidesNoCopy() {
+    private void expireWhileTheFollowerIsBehind() {
         electionTimeout = ABOVE_ANY_PAUSE;
         create(2);
         raft("transfer h1 --group a --timeout 60s").done();
         write("a", "first");
         secondHostMayApply = new CompletableFuture<>();
+        write("a", "holds up the follower");
+        write("a", "tells it that the former is committed");
+        write("a", "expire");
+    }
+
+    @Test
+    void leaderThatChangesDuringTheCountHidesNoCopy() {
         try {
-            write("a", "holds up the follower");
-            write("a", "tells it that the former is committed");
-            write("a", "expire");
+            expireWhileTheFollowerIsBehind();
+            transfersWhenAsked.set(true);
+
+            assertThat(raft("erase --group a --timeout 60s").done()).contains("remain in rows that have expired");
+            assertThat(transfersWhenAsked).isFalse();
+        } finally {
+            secondHostMayApply.complete(true);
+        }
+    }
+
+    @Test
+    void newLeaderThatIsBehindHidesNoCopy() {
+        try {
+            expireWhileTheFollowerIsBehind();
             raft("transfer h2 --group a").done();
         } finally {
-            // This is a slow disk: a report waits a second for figures.
+            // This is a slow disk.
             secondHostMayApply.completeOnTimeout(true, 700, TimeUnit.MILLISECONDS);
         }
 
         assertThat(raft("erase --group a --timeout 60s").done()).contains("remain in rows that have expired");
+    }
+
+    @Test
+    void figuresOfAnApplicationAreNotTakenForThoseOfAService() {
+        create(1);
+
+        assertThat(raft("erase --group a").done()).doesNotContain("failed work");
     }
 
     @Test

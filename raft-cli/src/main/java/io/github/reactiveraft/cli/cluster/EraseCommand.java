@@ -1,30 +1,27 @@
 package io.github.reactiveraft.cli.cluster;
 
 import io.github.reactiveraft.api.Erasure;
-import io.github.reactiveraft.api.MemberStatus;
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftException;
-import io.github.reactiveraft.api.RaftStatus;
+import io.github.reactiveraft.api.host.GroupId;
 import io.github.reactiveraft.api.host.GroupStatus;
 import io.github.reactiveraft.api.host.HostAdmin;
 import io.github.reactiveraft.api.host.Placement;
 import io.github.reactiveraft.api.host.internal.ClusterErasure;
-import io.github.reactiveraft.api.session.SharedSchedulers;
-import io.github.reactiveraft.cli.connection.ClusterReport;
 import io.github.reactiveraft.cli.connection.ConnectedCommand;
 import io.github.reactiveraft.cli.connection.Hosts;
 import io.github.reactiveraft.cli.report.ExitCodes;
 import io.github.reactiveraft.transport.rsocket.internal.PrintableText;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import reactor.core.publisher.Mono;
 
 @Command(
         name = "erase",
@@ -32,22 +29,12 @@ import reactor.core.publisher.Mono;
                 + " and says what may still hold copies.")
 public final class EraseCommand extends ConnectedCommand {
 
-    private static final Duration PAUSE = Duration.ofMillis(100);
-
-    private final Map<String, RaftClient<?, ?, ?>> clients = new TreeMap<>();
-
-    /** Of the groups whose leaders have caught up, from before any of them has erased. */
-    private final Map<String, ClusterReport.Group> reports = new TreeMap<>();
-
     private final Map<String, Integer> exitCodes = new TreeMap<>();
 
     /** The members that have not erased, by their groups. */
     private final Map<String, List<String>> failed = new TreeMap<>();
 
-    /** Returns the exit code of some work with the client of a group. */
-    private interface Connection {
-        int use(String group, ToIntFunction<RaftClient<?, ?, ?>> work);
-    }
+    private boolean hasConsumers;
 
     /** @param problems why the member has not erased everything, and what to do */
     private record Result(
@@ -60,6 +47,9 @@ public final class EraseCommand extends ConnectedCommand {
     @Override
     protected int run() {
         int exitCode = isGroupGiven() ? eraseNamed() : withAllGroups(this::eraseAll);
+        if (hasConsumers && exitCodes.size() > 1) {
+            print(RemainingCopy.PASSED_ON);
+        }
         RemainingCopy.OUTSIDE.forEach(this::print);
         if (exitCode != ExitCodes.DONE) {
             List<String> members = failed.values().stream()
@@ -75,22 +65,26 @@ public final class EraseCommand extends ConnectedCommand {
 
     private int eraseNamed() {
         List<String> shards = shardsOfGroup();
-        erase(
-                shards.isEmpty() ? List.of(group()) : shards,
-                (name, work) -> connected(name, ANY_BYTES, work::applyAsInt));
+        for (String group : shards.isEmpty() ? List.of(group()) : shards) {
+            attempt(group, name -> connected(name, ANY_BYTES, client -> erase(name, client)));
+        }
         return highestExitCode();
     }
 
     private int eraseAll(Hosts hosts) {
-        Connection connection = (name, work) -> work.applyAsInt(
-                clients.computeIfAbsent(name, first -> hosts.client().group(name, ANY_BYTES)));
+        Consumer<String> eraseGroup =
+                group -> attempt(group, name -> erase(name, hosts.client().group(name, ANY_BYTES)));
         Placement listed = hosts.hasCatalog() ? latestPlacement(hosts) : hosts.placement();
-        erase(List.copyOf(listed.groups().keySet()), connection);
+        listed.groups().keySet().forEach(eraseGroup);
         if (hosts.hasCatalog()) {
             if (highestExitCode() != ExitCodes.DONE) {
-                leaveDeletedGroupsToTheHosts(listed, latestPlacement(hosts));
+                onlyIn(listed, latestPlacement(hosts)).forEach(this::leaveToTheHosts);
             }
             attempt(HostAdmin.CATALOG_GROUP, name -> erase(name, hosts.members()));
+            if (highestExitCode() == ExitCodes.DONE) {
+                // A new group may have taken over a directory before its host has looked for stray ones.
+                onlyIn(latestPlacement(hosts), listed).forEach(eraseGroup);
+            }
         }
         return highestExitCode();
     }
@@ -106,23 +100,21 @@ public final class EraseCommand extends ConnectedCommand {
         }
     }
 
-    private void leaveDeletedGroupsToTheHosts(Placement before, Placement now) {
-        before.groups().forEach((name, group) -> {
-            GroupStatus present = now.groups().get(name);
-            if (present == null || !present.id().equals(group.id())) {
-                tell(label(name) + "it was deleted meanwhile, so the hosts erase it");
-                exitCodes.remove(name);
-                failed.remove(name);
-            }
-        });
+    /** The names of the groups that the other placement lacks, or has with another id. */
+    private static List<String> onlyIn(Placement placement, Placement other) {
+        Set<GroupId> others =
+                other.groups().values().stream().map(GroupStatus::id).collect(Collectors.toSet());
+        return placement.groups().values().stream()
+                .map(GroupStatus::id)
+                .filter(id -> !others.contains(id))
+                .map(GroupId::name)
+                .toList();
     }
 
-    /** Counts the copies in all groups before it erases any, because a copy may move from one group to another. */
-    private void erase(List<String> groups, Connection connection) {
-        groups.forEach(group -> attempt(group, name -> connection.use(name, client -> countCopies(name, client))));
-        groups.stream()
-                .filter(group -> Objects.equals(exitCodes.get(group), ExitCodes.DONE))
-                .forEach(group -> attempt(group, name -> connection.use(name, client -> erase(name, client))));
+    private void leaveToTheHosts(String group) {
+        tell(label(group) + "it was deleted meanwhile, so the hosts erase it");
+        exitCodes.remove(group);
+        failed.remove(group);
     }
 
     private void attempt(String group, ToIntFunction<String> work) {
@@ -131,6 +123,10 @@ public final class EraseCommand extends ConnectedCommand {
             exitCode = work.applyAsInt(group);
         } catch (RaftException failure) {
             report(failure, (group.equals(group()) ? "" : label(group)) + failure.getMessage());
+            if (isOfHosts(group) && failure instanceof RaftException.Denied) {
+                tell("Erasing the groups that were deleted takes ADMIN on " + group
+                        + ": ask for that, or name each group with --group");
+            }
             exitCode = exitCode(failure);
         }
         exitCodes.merge(group, exitCode, Math::max);
@@ -138,30 +134,6 @@ public final class EraseCommand extends ConnectedCommand {
 
     private int highestExitCode() {
         return exitCodes.values().stream().reduce(ExitCodes.DONE, Math::max);
-    }
-
-    /** A new leader may not have applied all acknowledged commands yet, and its figures would lack their copies. */
-    private int countCopies(String group, RaftClient<?, ?, ?> client) {
-        Mono<List<MemberStatus>> members = ClusterErasure.members(client.admin());
-        List<MemberStatus> first = await(members);
-        long committed = first.stream()
-                .flatMap(member -> member.status().stream())
-                .mapToLong(RaftStatus::commitIndex)
-                .max()
-                .orElse(0);
-        await(members.delaySubscription(PAUSE, SharedSchedulers.timers())
-                        .repeat()
-                        .take(timeout(), SharedSchedulers.timers())
-                        .startWith(List.of(first))
-                        .filter(now -> now.get(0)
-                                .status()
-                                .filter(leader -> leader.lastApplied() >= committed)
-                                .isPresent())
-                        .next()
-                        .singleOptional())
-                .ifPresent(
-                        now -> reports.put(group, reportOf(client, now).groups().get(0)));
-        return ExitCodes.DONE;
     }
 
     private int erase(String group, RaftClient<?, ?, ?> client) {
@@ -180,11 +152,13 @@ public final class EraseCommand extends ConnectedCommand {
         } else if (step instanceof ClusterErasure.Repeated repeated) {
             tell(label(repeated.group()) + "the leader or the members have changed meanwhile");
         } else if (step instanceof ClusterErasure.Aborted aborted) {
-            report(aborted.failure(), label(aborted.group()) + aborted.failure().getMessage());
-            return exitCode(aborted.failure());
+            throw aborted.failure();
         } else if (step instanceof ClusterErasure.Ended ended && !isOfHosts(ended.group())) {
-            RemainingCopy.inState(ended.group(), ended.erasures(), reports.get(ended.group()))
-                    .forEach(this::print);
+            // The first member's files are the oldest, so they may have what the others have dropped since.
+            ended.erasures().stream().findFirst().ifPresent(first -> {
+                RemainingCopy.inState(ended.group(), first).forEach(this::print);
+                hasConsumers |= RemainingCopy.mayHaveConsumers(first);
+            });
         }
         return ExitCodes.DONE;
     }

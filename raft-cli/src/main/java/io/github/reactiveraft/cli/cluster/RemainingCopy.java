@@ -1,7 +1,6 @@
 package io.github.reactiveraft.cli.cluster;
 
 import io.github.reactiveraft.api.Erasure;
-import io.github.reactiveraft.api.Role;
 import io.github.reactiveraft.cli.connection.ClusterReport;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -30,62 +29,55 @@ record RemainingCopy(
                     "the file system reuses them; encrypt the disks against that"));
 
     /**
-     * What the replicated state keeps beside the rows. New snapshots and backups have all of it.
-     *
-     * @param erasures of the members, in the order in which they have ended
-     * @param report from before the erasure, because the new snapshots may have what the state has dropped since; null
-     *     if there is none
+     * The groups erase one after the other, so an event can leave one before its turn, and reach another after that.
      */
-    static List<RemainingCopy> inState(String group, List<Erasure> erasures, ClusterReport.@Nullable Group report) {
+    static final RemainingCopy PASSED_ON = new RemainingCopy(
+            null,
+            "any group to which a consumer has passed removed data during this erasure",
+            null,
+            "the next erasure deletes or lists them");
+
+    private static final String BACKLOG = "backlog ";
+
+    /** What the replicated state keeps beside the rows. New snapshots and backups have all of it. */
+    static List<RemainingCopy> inState(String group, Erasure erasure) {
         List<RemainingCopy> copies = new ArrayList<>();
-        if (!erasures.isEmpty()) {
-            // The first member's snapshot is the oldest, so it may have results that the others have dropped since.
-            Erasure first = erasures.get(0);
-            first.resultsExpireAt()
-                    .ifPresent(end -> copies.add(new RemainingCopy(
-                            group,
-                            "stored results of commands",
-                            "sessions: " + first.sessionsWithResults(),
-                            "their clients send further commands, or the sessions time out by "
-                                    + end.plusSeconds(1).truncatedTo(ChronoUnit.SECONDS))));
-        }
-        if (report != null && report.runsService()) {
-            copies.addAll(ofService(group, report));
-        }
-        if (report != null && report.figures().containsKey("copies expired-rows")) {
-            copies.add(new RemainingCopy(
-                    group, "rows that have expired", null, "the group has deleted them in steps" + pauseOf(report)));
-        }
-        // Only the leader's figures are sure to cover all commands that were acknowledged.
-        if (report == null
-                || report.replicas().stream()
-                        .noneMatch(replica -> replica.current() && replica.role() == Role.LEADER)) {
-            copies.add(new RemainingCopy(
-                    group,
-                    "expired rows, and in a service's keys, timers, failed work, events and retired fields",
-                    null,
-                    "an erasure no longer lists them; the leader has not told this one which of them exist"));
-        }
+        erasure.resultsExpireAt()
+                .ifPresent(end -> copies.add(new RemainingCopy(
+                        group,
+                        "stored results of commands",
+                        "sessions: " + erasure.sessionsWithResults(),
+                        "their clients send further commands, or the sessions time out by "
+                                + end.plusSeconds(1).truncatedTo(ChronoUnit.SECONDS))));
+        copies.addAll(erasure.figures()
+                .map(figures -> ofFigures(group, figures))
+                .orElseGet(() -> List.of(new RemainingCopy(
+                        group,
+                        "expired rows, and in a service's keys, timers, failed work, events and retired fields",
+                        null,
+                        "an erasure no longer lists them; the leader has not told this one which of them exist"))));
         return copies;
     }
 
-    /** The clause that says that nothing expires while the service is paused; empty if it is not paused. */
-    private static String pauseOf(ClusterReport.Group report) {
-        return report.runsService() && report.figures().containsKey("paused")
-                ? ", which does not happen while the service is paused"
-                : "";
+    static boolean mayHaveConsumers(Erasure erasure) {
+        return erasure.figures()
+                .map(figures -> figures.keySet().stream().anyMatch(name -> name.startsWith(BACKLOG)))
+                .orElse(true);
     }
 
-    private static List<RemainingCopy> ofService(String group, ClusterReport.Group report) {
-        List<RemainingCopy> copies = new ArrayList<>();
-        copies.addAll(ofKeys(group, report.figuresOf("copies"), pauseOf(report)));
-        report.figuresOf("backlog").forEach((consumer, count) -> {
-            if (count > 0) {
+    private static List<RemainingCopy> ofFigures(String group, Map<String, Long> figures) {
+        String pause = figures.containsKey("paused") ? ", which does not happen while the service is paused" : "";
+        List<RemainingCopy> copies = new ArrayList<>(ofKeys(group, figures, pause));
+        figures.forEach((name, count) -> {
+            if (name.startsWith(BACKLOG) && count > 0) {
                 copies.add(new RemainingCopy(
-                        group, "events that wait for " + consumer, count.toString(), "they are consumed"));
+                        group,
+                        "events that wait for " + name.substring(BACKLOG.length()),
+                        count.toString(),
+                        "they are consumed"));
             }
         });
-        long leftCount = report.figures().getOrDefault("copies left-events", 0L);
+        long leftCount = figures.getOrDefault("copies left-events", 0L);
         if (leftCount > 0) {
             copies.add(new RemainingCopy(
                     group,
@@ -93,33 +85,37 @@ record RemainingCopy(
                     Long.toString(leftCount),
                     "that release consumes them, or you drop the consumer as 'raft service' says"));
         }
-        long timerBytes = report.figures().getOrDefault("bytes timers", 0L);
+        long timerBytes = figures.getOrDefault("bytes timers", 0L);
         if (timerBytes > 0) {
             copies.add(new RemainingCopy(
                     group, "commands of timers", ClusterReport.size(timerBytes), "they run or are cancelled"));
         }
-        if (report.figures().containsKey("retired-fields")) {
+        if (figures.containsKey("retired-fields")) {
             copies.add(new RemainingCopy(
                     group,
                     "retired fields of rows",
-                    "fields: " + report.figures().get("retired-fields"),
+                    "fields: " + figures.get("retired-fields"),
                     "a command writes each row again, or you export the table and import it with --overwrite"));
         }
-        long failedCount = report.figures().getOrDefault("failed", 0L);
+        long failedCount = figures.getOrDefault("failed", 0L);
         if (failedCount > 0) {
             copies.add(new RemainingCopy(
                     group, "failed work", Long.toString(failedCount), "you retry or discard it with 'raft failed'"));
+        }
+        if (figures.containsKey("copies expired-rows")) {
+            copies.add(new RemainingCopy(
+                    group, "rows that have expired", null, "the group has deleted them in steps" + pause));
         }
         return copies;
     }
 
     private static List<RemainingCopy> ofKeys(String group, Map<String, Long> figures, String pause) {
         List<RemainingCopy> copies = new ArrayList<>();
-        String retention = Duration.ofMillis(figures.getOrDefault("key-millis", 0L))
+        String retention = Duration.ofMillis(figures.getOrDefault("copies key-millis", 0L))
                 .toString()
                 .substring("PT".length())
                 .toLowerCase(Locale.ROOT);
-        long keyBytes = figures.getOrDefault("key-bytes", 0L);
+        long keyBytes = figures.getOrDefault("copies key-bytes", 0L);
         if (keyBytes > 0) {
             copies.add(new RemainingCopy(
                     group,
@@ -127,7 +123,7 @@ record RemainingCopy(
                     ClusterReport.size(keyBytes),
                     "their retention of " + retention + " ends" + pause));
         }
-        long pinnedBytes = figures.getOrDefault("pinned-key-bytes", 0L);
+        long pinnedBytes = figures.getOrDefault("copies pinned-key-bytes", 0L);
         if (pinnedBytes > 0) {
             copies.add(new RemainingCopy(
                     group,

@@ -110,7 +110,7 @@ public final class ClusterErasure {
     }
 
     /** The members of a group, with the leader first. It waits for a leader. */
-    public static Mono<List<MemberStatus>> members(RaftAdmin admin) {
+    private static Mono<List<MemberStatus>> members(RaftAdmin admin) {
         return admin.members()
                 .then(admin.memberStatuses())
                 .map(all -> all.stream()

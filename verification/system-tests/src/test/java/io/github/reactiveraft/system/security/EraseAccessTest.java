@@ -83,7 +83,9 @@ class EraseAccessTest extends SecuredFixture {
         mayListGroups = true;
 
         assertThat(raft("erase --group own")).startsWith("0 ");
-        assertThat(raft("erase")).startsWith("4 ").contains("own: n1 has erased", "has no ADMIN access");
+        assertThat(raft("erase"))
+                .startsWith("4 ")
+                .contains("own: n1 has erased", "has no ADMIN access", "were deleted takes ADMIN on _hosts");
     }
 
     private RaftHost host(RSocketRaftTransport transport, RaftSettings settings) {

@@ -6,6 +6,8 @@ import io.github.reactiveraft.api.BlockingStateMachine;
 import io.github.reactiveraft.api.Erasure;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.StateMachine;
+import io.github.reactiveraft.api.internal.ServiceMarker;
+import io.github.reactiveraft.api.internal.compat.UnmarkedServices;
 import io.github.reactiveraft.api.model.SnapshotMeta;
 import io.github.reactiveraft.api.session.UserCodeGuard;
 import io.github.reactiveraft.core.internal.files.ErasableLog;
@@ -20,6 +22,7 @@ import io.github.reactiveraft.core.runtime.internal.watch.WatchRegistry;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -105,7 +108,7 @@ public final class Erasures {
         next = null;
         return storage.onIo(() ->
                         storage.log() instanceof ErasableLog log ? log.erasure() : Optional.<ErasableLog.Steps>empty())
-                .flatMap(steps -> steps.map(this::erase)
+                .flatMap(steps -> steps.map(this::countAndErase)
                         .orElseGet(() -> Mono.error(
                                 rejected("its storage does not support that: re-add it with an empty one", null))))
                 .onErrorMap(StorageFailures::isPassing, full -> rejected(full.getMessage(), full))
@@ -116,6 +119,32 @@ public final class Erasures {
                 })
                 .doOnError(RaftException.class, failure -> result.emitError(failure, FAIL_FAST))
                 .onErrorComplete(RaftException.class);
+    }
+
+    /** Counts first: what the state drops during the erasure may be in the new files. */
+    private Mono<Erasure> countAndErase(ErasableLog.Steps steps) {
+        return withLeader(caughtUp)
+                .subscribeOn(group.loop())
+                .then(look(this::figures))
+                .flatMap(figures ->
+                        erase(steps).map(done -> figures.map(done::withFigures).orElse(done)));
+    }
+
+    /** Empty if the state machine fails to tell them. Only in a service do all figures have a known meaning. */
+    private Optional<SortedMap<String, Long>> figures() {
+        try {
+            SortedMap<String, Long> all = replica.figures();
+            boolean isService = replica.execution()
+                    .filter(one -> one instanceof ServiceMarker || UnmarkedServices.isService(all))
+                    .isPresent();
+            return Optional.of(isService ? all : all.subMap("copies ", "copies!"));
+        } catch (Throwable thrown) {
+            LOG.warn(
+                    "node={} has no figures for its erasure: check its state machine's figures()",
+                    group.logName(),
+                    thrown);
+            return Optional.empty();
+        }
     }
 
     private Mono<Erasure> erase(ErasableLog.Steps steps) {
