@@ -10,6 +10,7 @@ import io.github.reactiveraft.tables.internal.protocol.JsonMessage;
 import io.github.reactiveraft.tables.internal.schema.Schema;
 import io.github.reactiveraft.tables.internal.schema.TableDefinition;
 import io.github.reactiveraft.tables.internal.store.StoredRow;
+import io.github.reactiveraft.tables.internal.store.TableData;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
@@ -71,8 +72,12 @@ final class Draft {
     }
 
     void expire(String table, StoredRow row) {
-        state.install(table, state.data(table).replace(row, null));
-        writes.expire(table, row.key(), state.binding().keyJson(table, row.key()));
+        expire(table, row.key(), state.data(table).replace(row, null));
+    }
+
+    private void expire(String table, byte[] key, TableData withoutRow) {
+        state.install(table, withoutRow);
+        writes.expire(table, key, state.binding().keyJson(table, key));
     }
 
     /** Reads a row of one of the framework's tables. */
@@ -94,9 +99,10 @@ final class Draft {
 
     <K> void remove(Table<K, ?> table, K key) {
         TableDefinition types = state.definition().table(table);
-        StoredRow row = state.data(types).get(types.keys().encode(key));
-        if (row != null) {
-            expire(types.name(), row);
+        byte[] bytes = types.keys().encode(key);
+        TableData.Slot slot = state.data(types).find(bytes);
+        if (slot.row() != null) {
+            expire(types.name(), bytes, slot.replace(null));
         }
     }
 
