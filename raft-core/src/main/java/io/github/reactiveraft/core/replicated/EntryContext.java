@@ -48,7 +48,7 @@ final class EntryContext<R> implements ApplyContext<R> {
 
     @Override
     public Optional<ClusterId> clusterId() {
-        return Optional.ofNullable(cluster).map(ClusterIdentity::id);
+        return cluster == null ? Optional.empty() : Optional.of(cluster.id());
     }
 
     @Override
