@@ -151,7 +151,8 @@ final class RequestBatcher {
         if (filling.size() == Batch.MAX_COUNT) {
             closeFilling();
         }
-        return canSend() && becomeSender();
+        // A thread that is the sender already asks the pacing before it stops.
+        return !hasSender && canSend() && becomeSender();
     }
 
     /** Cancelled requests count against no limit, so they must not pile up while a connection stalls. */
