@@ -60,5 +60,6 @@ jobs:
         run: |
           cd "target/release-${GITHUB_REF_NAME#v}"
           gh release create "$GITHUB_REF_NAME" --repo "$GITHUB_REPOSITORY" --draft --verify-tag \
+            --prerelease=${{ contains(github.ref_name, '-') }} \
             --title "${GITHUB_REF_NAME#v}" --notes "See CHANGELOG.md for what to do when you upgrade." \
             raft.jar raft-server.jar SHA256SUMS SHA256SUMS.asc
