@@ -173,6 +173,26 @@ class DivergenceTest {
     }
 
     @Test
+    void repairOfOneOfThreeThatDifferInAnIdleGroupEndsTheReportAndStopsTheOutvoted() {
+        SimCluster<Long, String, Long> cluster = started(1, spec -> {}, 0L, 1L, 2L);
+        int leader = leader(cluster);
+        int repaired = (leader + 1) % 3;
+        spoil(cluster);
+        cluster.advance(LONG);
+
+        cluster.crash(repaired);
+        cluster.advance(LONG);
+        assertThat(cluster.node(leader).orElseThrow().diagnosis().sentence()).contains("no majority agrees");
+        cluster.boot(repaired);
+        cluster.connect(repaired);
+        // It has a digest after 15 s without a command.
+        cluster.advance(Duration.ofSeconds(25));
+
+        assertThat(stopped).containsOnlyKeys(cluster.id((leader + 2) % 3));
+        assertThat(cluster.node(leader).orElseThrow().diagnosis().sentence()).doesNotContain("no majority agrees");
+    }
+
+    @Test
     void ofTwoThatDifferNobodyStops() {
         SimCluster<Long, String, Long> cluster = started(1, spec -> {}, 0L, 1L);
 

@@ -11,6 +11,7 @@ import io.github.reactiveraft.core.protocol.RaftView;
 import io.github.reactiveraft.core.runtime.internal.group.FailingTasks;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.peer.PeerClient;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
@@ -31,12 +32,15 @@ import reactor.core.publisher.SynchronousSink;
  * Finds out whether this node's state has diverged. Whenever it has taken a digest, it asks every peer for that of the
  * same index. If a majority of the members agrees on another one, its state is not what the log makes it, and the node
  * must not answer anybody any more. All nodes ask, so it is always the wrong one that finds out. Without a majority
- * nobody can tell who is right, and all go on.
+ * nobody can tell who is right, and all go on. The node then reports the difference, and keeps asking while it lasts.
  */
 public final class DivergenceDetector {
 
     /** How often a peer is asked that has no answer yet: it may be behind, or down for a moment. */
     private static final int ROUNDS = 16;
+
+    /** How often a reported difference is checked while no later digest is taken. */
+    private static final Duration RECHECK_PAUSE = Duration.ofSeconds(5);
 
     private static final Logger LOG = LoggerFactory.getLogger(DivergenceDetector.class);
 
@@ -79,6 +83,10 @@ public final class DivergenceDetector {
     public Flux<Tally> differences(Flux<Digest> taken) {
         return taken.onBackpressureLatest()
                 .flatMap(this::compare, StateDigests.KEPT, 1)
+                // A comparison that has waited for a peer may end after that of a later digest, which says more.
+                .scan((latest, next) -> next.own().index() < latest.own().index() ? latest : next)
+                .distinctUntilChanged()
+                .switchMap(tally -> Mono.just(tally).expand(this::recheck))
                 .handle(this::warn);
     }
 
@@ -92,6 +100,41 @@ public final class DivergenceDetector {
                 .doOnNext(this::report)
                 .doOnNext(this::requireAgreement)
                 .last();
+    }
+
+    /**
+     * Asks the peers once more after a pause, if the tally is disputed, because an idle group takes no further digest.
+     * The questions take no step of the core, so they do not wake the group. A peer that is silent keeps its digest.
+     * One that no longer has it has restarted, and compares by itself as soon as it has one. Only the new answers can
+     * outvote this node.
+     */
+    private Mono<Tally> recheck(Tally former) {
+        if (!isDisputed(former)) {
+            return Mono.empty();
+        }
+        GetDigest question = new GetDigest(former.own().index());
+        return Mono.delay(RECHECK_PAUSE, group.loop())
+                .flatMapIterable(waited -> peers.get())
+                .flatMap(peer -> peer.ask(question, group.timing().electionTimeoutMax()), Membership.MAX_MEMBERS)
+                .filter(reply -> reply.response() instanceof Digest)
+                .collectList()
+                .map(replies -> rechecked(former, replies));
+    }
+
+    private Tally rechecked(Tally former, List<PeerReply> replies) {
+        Tally fresh = Tally.of(group.self(), former.own());
+        SortedMap<NodeId, Long> values = new TreeMap<>(former.values());
+        values.keySet().retainAll(view.get().membership().members().keySet());
+        for (PeerReply reply : replies) {
+            values.remove(reply.from().node());
+            if (counts(reply, former.own().index())) {
+                fresh = fresh.with(reply.from().node(), ((Digest) reply.response()).value());
+            }
+        }
+        report(fresh);
+        requireAgreement(fresh);
+        values.putAll(fresh.values());
+        return new Tally(group.self(), former.own(), values);
     }
 
     /**
@@ -139,9 +182,13 @@ public final class DivergenceDetector {
         }
     }
 
+    private boolean isDisputed(Tally tally) {
+        return !tally.isUnanimous() && !tally.isConfirmed(new Quorum(view.get().membership()));
+    }
+
     /** Logs a difference once, for as long as it lasts. */
     private void warn(Tally tally, SynchronousSink<Tally> warned) {
-        if (tally.isUnanimous() || tally.isConfirmed(new Quorum(view.get().membership()))) {
+        if (!isDisputed(tally)) {
             agreeing.succeeded();
         } else {
             agreeing.failed(

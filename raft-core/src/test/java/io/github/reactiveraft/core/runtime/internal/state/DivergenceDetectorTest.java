@@ -15,12 +15,14 @@ import io.github.reactiveraft.api.model.RaftResponse.Refused;
 import io.github.reactiveraft.api.model.RaftResponse.Status;
 import io.github.reactiveraft.api.model.Sender;
 import io.github.reactiveraft.core.runtime.Bench;
+import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import reactor.core.publisher.Sinks;
 import reactor.test.StepVerifier;
 
@@ -31,7 +33,8 @@ class DivergenceDetectorTest {
 
     private final Bench bench = new Bench();
     private final Sinks.Many<Digest> taken = Sinks.many().multicast().directBestEffort();
-    private final DivergenceDetector watch = new DivergenceDetector(bench.group(), bench::peers, () -> leader(9));
+    private final GroupContext group = bench.group();
+    private final DivergenceDetector watch = new DivergenceDetector(group, bench::peers, () -> leader(9));
     private final List<String> told = new ArrayList<>();
     private final List<Throwable> failures = new ArrayList<>();
 
@@ -115,6 +118,51 @@ class DivergenceDetectorTest {
 
         assertThat(told).hasSize(2);
         assertThat(failures).isEmpty();
+    }
+
+    /** A member that has restarted has the right digest, or none yet. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void differenceIsReportedUntilThePeerNoLongerHasItAndThenNobodyIsAsked(boolean hasDigest) {
+        start();
+        takes(10, 0xA);
+        bench.n2.last().answer(has(10, 0xB));
+        bench.pass(LONG);
+        assertThat(group.failing().problems()).as("while the peer is silent").hasSize(1);
+
+        awaitNextQuestion();
+        bench.n2.last().answer(has(10, 0xB));
+        awaitNextQuestion();
+        assertThat(group.failing().problems()).hasSize(1);
+        bench.n2.last().answer(hasDigest ? has(10, 0xA) : unknown(10));
+        bench.pass(MAX);
+
+        assertThat(group.failing().problems()).isEmpty();
+        int callCount = bench.n2.calls().size();
+        bench.pass(LONG);
+        assertThat(bench.n2.calls()).hasSize(callCount);
+    }
+
+    private void awaitNextQuestion() {
+        int callCount = bench.n2.calls().size();
+        for (int millis = 0; millis < 10_000 && bench.n2.calls().size() == callCount; millis++) {
+            bench.passMillis(1);
+        }
+        assertThat(bench.n2.calls()).hasSize(callCount + 1);
+    }
+
+    @Test
+    void comparisonThatEndsLateDoesNotOverruleALaterOne() {
+        start();
+        takes(10, 0xA);
+        bench.n2.last().answer(has(10, 0xB));
+        takes(20, 0xC);
+        bench.n2.last().answer(has(20, 0xC));
+        bench.n3.last().answer(has(20, 0xC));
+
+        bench.pass(LONG);
+
+        assertThat(group.failing().problems()).isEmpty();
     }
 
     @Test
