@@ -16,7 +16,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
@@ -77,35 +76,35 @@ final class ScheduledBackups {
     Disposable start(RaftHost host, MeterRegistry registry, Tags tags, Scheduler timers, LongSupplier wallMillis) {
         Counter saved = registry.counter("raft.backups", tags.and("outcome", "saved"));
         Counter failed = registry.counter("raft.backups", tags.and("outcome", "failed"));
-        AtomicReference<Optional<String>> problem = new AtomicReference<>(Optional.empty());
-        host.monitor(problem::get);
-        Flux<Path> schedule = schedule(host, timers, wallMillis, failure -> {
+        BackupSchedule schedule = new BackupSchedule(directory, interval, keepCount, wallMillis, true);
+        Disposable report = host.monitor(() -> schedule.problem()
+                .map(text -> text + ". To end this sooner, restart this member while the others are ready"));
+        Flux<Path> backups = backups(host, schedule, timers, failure -> {
             failed.increment();
-            LOG.atLevel(Optional.empty().equals(problem.get()) ? Level.WARN : Level.DEBUG)
+            LOG.atLevel(schedule.problem().isEmpty() ? Level.WARN : Level.DEBUG)
                     .log("No backup this time, will keep trying: {}", failure.getMessage());
-            problem.set(Optional.of("has failed to save its latest backup, and keeps trying: " + failure.getMessage()));
         });
         // An attempt before the other members are up would fail, and cost a whole interval.
         return Flux.interval(READY_POLL, timers)
                 .any(tick -> host.health().isReady() && hasGroupWithLeader(host))
-                .thenMany(schedule)
+                .thenMany(backups)
                 .subscribe(
                         backup -> {
                             saved.increment();
-                            problem.set(Optional.empty());
                             LOG.info("Saved the backup {}", backup);
                         },
                         failure -> {
                             failed.increment();
-                            problem.set(Optional.of("saves no backups until it is restarted: " + failure.getMessage()));
+                            report.dispose();
+                            host.monitor(() ->
+                                    Optional.of("saves no backups until it is restarted: " + failure.getMessage()));
                             LOG.error("No more backups until the node is restarted: {}", failure.getMessage());
                         });
     }
 
     /** The backup of a node is one file, because that is what its restore takes. */
-    private Flux<Path> schedule(
-            RaftHost host, Scheduler timers, LongSupplier wallMillis, Consumer<Throwable> onFailure) {
-        BackupSchedule schedule = new BackupSchedule(directory, interval, keepCount, wallMillis, true);
+    private static Flux<Path> backups(
+            RaftHost host, BackupSchedule schedule, Scheduler timers, Consumer<Throwable> onFailure) {
         return host.singleNode()
                 .map(node -> schedule.run(
                                 node.admin().takeBackup(),

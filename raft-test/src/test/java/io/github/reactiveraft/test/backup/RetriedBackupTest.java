@@ -64,6 +64,30 @@ class RetriedBackupTest {
     }
 
     @Test
+    void problemSaysWhenTheAttemptFailedAndWhenTheNextIsDueUntilOneSucceeds(@TempDir Path root) throws IOException {
+        Path directory = Files.createFile(root.resolve("backups"));
+        BackupSchedule schedule = schedule(directory);
+        List<String> problems = new CopyOnWriteArrayList<>();
+
+        schedule.run(
+                        chunks(),
+                        Flux.empty(),
+                        time -> {
+                            schedule.problem().ifPresent(problems::add);
+                            return pause(time);
+                        },
+                        failure -> assertThat(directory.toFile().delete()).isTrue())
+                .take(2)
+                .blockLast(LIMIT);
+
+        assertThat(problems)
+                .singleElement()
+                .asString()
+                .contains("latest backup, at 2026-03-01T00:00:00Z (")
+                .endsWith("The next attempt is due at 2026-03-01T00:00:10Z");
+    }
+
+    @Test
     void retriesAreRareIfTheyTakeLongAndKeepOneIncompleteBackupAnHour(@TempDir Path directory) {
         schedule(directory)
                 .runForGroups(

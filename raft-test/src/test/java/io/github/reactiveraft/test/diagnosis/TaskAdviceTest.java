@@ -93,7 +93,8 @@ class TaskAdviceTest {
         assertThat(sentences(ProblemCode.TASK_FAILING))
                 .singleElement()
                 .asString()
-                .contains("no copy", "its last attempt", "'raft snapshot --node " + follower + "'");
+                .contains("no copy", "'raft snapshot --node " + follower + "'")
+                .containsPattern("its last attempt at 2026-01-01T00:00:1.Z.* is due at 2026-01-01T00:10:1.Z");
 
         cluster.await(snapshot(follower)::isDone);
 

@@ -1,5 +1,7 @@
 package io.github.reactiveraft.core.backup.internal.file;
 
+import static java.time.temporal.ChronoUnit.SECONDS;
+
 import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.core.backup.Backup;
@@ -39,6 +41,7 @@ public final class BackupSchedule {
     private final LongSupplier wallMillis;
     private final boolean retries;
     private volatile Instant lastIncomplete = Instant.MIN;
+    private volatile Optional<String> problem = Optional.empty();
 
     /**
      * What became of a backup of groups.
@@ -111,6 +114,19 @@ public final class BackupSchedule {
         return repeat(attempt, clusterIds, pause, onFailure);
     }
 
+    /** Says when and why the latest attempt has failed, after the name of a member; empty if it has not failed. */
+    public Optional<String> problem() {
+        return problem;
+    }
+
+    /** Only another attempt can tell whether the cause is gone, so the text says of which time it speaks. */
+    private String describe(Throwable failure, Duration pause) {
+        Instant now = now();
+        return "has failed to complete its latest backup, at " + now.truncatedTo(SECONDS) + " (" + failure.getMessage()
+                + "): remove the cause if it is still there. The next attempt is due at "
+                + now.plus(pause).truncatedTo(SECONDS);
+    }
+
     private <T> Flux<T> repeat(
             Mono<T> attempt,
             Flux<ClusterId> clusterIds,
@@ -119,11 +135,16 @@ public final class BackupSchedule {
         Flux<T> oneWithPause = Flux.defer(() -> {
             Instant start = now();
             AtomicReference<Duration> next = new AtomicReference<>(interval);
-            return attempt.onErrorResume(
+            return attempt.doOnNext(saved -> problem = Optional.empty())
+                    .onErrorResume(
                             BackupSchedule::mayPass,
                             failure -> pauseAfterFailure(start)
-                                    .doOnNext(next::set)
-                                    .then(Mono.fromRunnable(() -> onFailure.accept(failure))))
+                                    .doOnNext(time -> {
+                                        next.set(time);
+                                        onFailure.accept(failure);
+                                        problem = Optional.of(describe(failure, time));
+                                    })
+                                    .then(Mono.empty()))
                     .concatWith(Mono.defer(() -> pause.apply(next.get())).then(Mono.empty()));
         });
         // The newest backup may be of another cluster. Once the id is known, the newest one of its own can only be

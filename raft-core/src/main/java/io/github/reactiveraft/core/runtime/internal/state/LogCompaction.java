@@ -21,10 +21,6 @@ import reactor.util.retry.Retry;
  */
 public final class LogCompaction {
 
-    /** The pause after a failed snapshot is this multiple of the time that the attempt took. */
-    private static final int RETRY_FACTOR = 60;
-
-    private static final Duration LONGEST_RETRY_PAUSE = Duration.ofMinutes(10);
     private static final Duration PAUSE = Duration.ofSeconds(10);
 
     private final SnapshotRequests snapshots;
@@ -81,19 +77,12 @@ public final class LogCompaction {
     public Flux<SnapshotMeta> run() {
         Flux<SnapshotMeta> retries = snapshots
                 .taker()
-                .failures()
-                .switchMap(
-                        cost -> Mono.delay(retryPause(cost), snapshots.group().loop())
-                                .filter(waited -> snapshots.taker().isFailing())
-                                .flatMap(waited -> snapshot()));
+                .retryPauses()
+                .switchMap(pause -> Mono.delay(pause, snapshots.group().loop())
+                        .filter(waited -> snapshots.taker().isFailing())
+                        .flatMap(waited -> snapshot()));
         return drain.rounds(() -> isDue() ? snapshot() : Mono.<SnapshotMeta>empty())
                 .mergeWith(retries);
-    }
-
-    /** The pause before the next attempt: as short as the cost allows, because a failure is reported until then. */
-    private static Duration retryPause(Duration cost) {
-        long nanos = Math.min(cost.toNanos() * RETRY_FACTOR, LONGEST_RETRY_PAUSE.toNanos());
-        return Duration.ofNanos(Math.max(nanos, PAUSE.toNanos()));
     }
 
     private Mono<SnapshotMeta> snapshot() {

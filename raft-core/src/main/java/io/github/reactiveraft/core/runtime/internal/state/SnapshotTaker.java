@@ -1,5 +1,6 @@
 package io.github.reactiveraft.core.runtime.internal.state;
 
+import static java.time.temporal.ChronoUnit.SECONDS;
 import static reactor.core.publisher.Sinks.EmitFailureHandler.FAIL_FAST;
 
 import io.github.reactiveraft.api.SnapshotPolicy;
@@ -18,6 +19,7 @@ import io.github.reactiveraft.core.runtime.internal.group.GroupStorage;
 import io.github.reactiveraft.core.runtime.internal.loop.Throttle;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongFunction;
@@ -33,6 +35,12 @@ import reactor.core.publisher.Sinks;
  */
 public final class SnapshotTaker {
 
+    /** The pause after a failed snapshot is this multiple of the time that the attempt took, which limits the load. */
+    private static final int RETRY_FACTOR = 60;
+
+    private static final Duration SHORTEST_RETRY_PAUSE = Duration.ofSeconds(10);
+    private static final Duration LONGEST_RETRY_PAUSE = Duration.ofMinutes(10);
+
     private final GroupContext group;
     private final int sliceBytes;
     private final GroupStorage storage;
@@ -42,7 +50,7 @@ public final class SnapshotTaker {
     private final Throttle throttle;
     private final TrailingLog trailing;
     private final FailingTasks.Task taking;
-    private final Sinks.Many<Duration> failures = Sinks.many().multicast().directBestEffort();
+    private final Sinks.Many<Duration> retryPauses = Sinks.many().multicast().directBestEffort();
     private final Sinks.Many<Mono<SnapshotMeta>> captures =
             Sinks.many().unicast().onBackpressureBuffer();
     private BooleanSupplier isInQuestion = () -> false;
@@ -139,9 +147,9 @@ public final class SnapshotTaker {
         return taking.problem().isPresent();
     }
 
-    /** Emits for each failed snapshot how long it had been worked on. */
-    Flux<Duration> failures() {
-        return failures.asFlux();
+    /** Emits for each failed snapshot the time until the next attempt is due. */
+    Flux<Duration> retryPauses() {
+        return retryPauses.asFlux();
     }
 
     String lastFailure() {
@@ -222,17 +230,25 @@ public final class SnapshotTaker {
                 .onErrorResume(StorageFailures::costsOneSnapshot, failure -> giveUp("keep", failure));
     }
 
-    /** Nothing depends on this snapshot yet. */
+    /**
+     * Nothing depends on this snapshot yet. Only another attempt can tell whether the cause is gone, so the report says
+     * of which time it speaks.
+     */
     private Mono<SnapshotTaken> giveUp(String what, @Nullable Throwable cause) {
+        long nanos = Math.min((group.time().nanos() - capturedAt) * RETRY_FACTOR, LONGEST_RETRY_PAUSE.toNanos());
+        Duration pause = Duration.ofNanos(Math.max(nanos, SHORTEST_RETRY_PAUSE.toNanos()));
+        Instant now = Instant.ofEpochMilli(group.time().wallMillis());
+        String option = group.host().isShared() ? " --group " + group.settings().group() : "";
         taking.failed(
-                "cannot " + what + " a snapshot of its state (" + cause
-                        + "), as of its last attempt, so its log grows: remove the cause. It tries again by itself, or at"
-                        + " once with 'raft snapshot --node " + group.self() + "'",
+                "cannot " + what + " a snapshot of its state, as of its last attempt at " + now.truncatedTo(SECONDS)
+                        + " (" + cause + "), so its log grows: remove the cause if it is still there. The next attempt"
+                        + " is due at " + now.plus(pause).truncatedTo(SECONDS) + ", or at once with 'raft snapshot"
+                        + option + " --node " + group.self() + "'",
                 cause);
         failureCount++;
         lastFailure = String.valueOf(cause);
         isTaking = false;
-        failures.emitNext(Duration.ofNanos(group.time().nanos() - capturedAt), FAIL_FAST);
+        retryPauses.emitNext(pause, FAIL_FAST);
         return Mono.empty();
     }
 
