@@ -10,6 +10,7 @@ import io.github.reactiveraft.api.HeapBudget;
 import io.github.reactiveraft.api.LeaderExecution;
 import io.github.reactiveraft.api.SimpleStateMachine;
 import io.github.reactiveraft.api.StateMachine;
+import io.github.reactiveraft.api.host.HostAdmin;
 import io.github.reactiveraft.api.session.MemberReport;
 import io.github.reactiveraft.tables.Command;
 import io.github.reactiveraft.tables.Refusal;
@@ -18,6 +19,7 @@ import io.github.reactiveraft.tables.ServiceClient;
 import io.github.reactiveraft.tables.Table;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,10 +33,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.reactivestreams.Publisher;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 import reactor.test.StepVerifier;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Each test brings a host into a state, does what the command line advises, and expects that the problem ends. */
@@ -123,6 +127,12 @@ class CommandAdviceTest extends HostFixture {
         moreKinds = server -> server.kind("jobs", group -> jobs().machine())
                 .kind("wrapped", group -> wrappedJobs())
                 .kind("text", group -> new Text())
+                .kind("unsaved", group -> new ForwardingStateMachine<>(new Text()) {
+                    @Override
+                    public Publisher<ByteBuffer> snapshot() {
+                        return hasBug ? Flux.error(new IOException("no copy")) : super.snapshot();
+                    }
+                })
                 .kind("lookalike", group -> new Lookalike());
         initialCount = 1;
         startUntilReady();
@@ -146,7 +156,7 @@ class CommandAdviceTest extends HostFixture {
     /** As code and text, without the warnings that the machine of the test may cause. */
     private List<String> problems() {
         return JsonMapper.shared()
-                .readTree(raft("hosts --json").out())
+                .readTree(raft("status --json").out())
                 .get("problemDetails")
                 .valueStream()
                 .map(one -> one.get("code").asString() + " " + one.get("text").asString())
@@ -166,6 +176,31 @@ class CommandAdviceTest extends HostFixture {
 
     private void awaitAdvice(String code, String advice) {
         await(lines -> lines.stream().anyMatch(line -> line.startsWith(code + " ") && line.contains(advice)));
+    }
+
+    @Test
+    void failedSnapshotEndsWithItsCommandAndEachFormOfTheStatusHasItsDetails() {
+        create("a", "unsaved");
+        raft("snapshot --group a").failed(1);
+        awaitAdvice("TASK_FAILING", "'raft snapshot --group a --node h1'");
+        JsonNode status = JsonMapper.shared().readTree(raft("status --json").out());
+        assertThat(status.get("problems").valueStream())
+                .as("scripts read texts here on hosts without a main group")
+                .singleElement()
+                .matches(JsonNode::isString);
+        for (String form : List.of("", " --wide", " --group a")) {
+            assertThat(JsonMapper.shared()
+                            .readTree(raft("status --json" + form).out())
+                            .get("problemDetails")
+                            .valueStream())
+                    .anyMatch(problem -> problem.get("code").asString().equals("TASK_FAILING"));
+        }
+
+        hasBug = false;
+        raft("snapshot --group a --node h1").done();
+        raft("snapshot --group " + HostAdmin.CATALOG_GROUP + " --node h1").done();
+
+        await(List::isEmpty);
     }
 
     @Test

@@ -26,7 +26,11 @@ public final class StatusCommand extends ConnectedCommand {
             description = "Add each member's release, lag and free disk; with --json, print the whole report.")
     private boolean isWide;
 
-    private record Status(List<Row> members, @Nullable String clusterId, List<ListedProblem> problems) {}
+    private record Status(
+            List<Row> members,
+            @Nullable String clusterId,
+            List<ListedProblem> problems,
+            List<ListedProblem> problemDetails) {}
 
     /** Has only name, address and problem if the member does not answer. */
     private record Row(
@@ -70,7 +74,7 @@ public final class StatusCommand extends ConnectedCommand {
 
     @Override
     protected int run() {
-        return check(this::show, hosts -> HostsCommand.show(this, hosts, isWide, true));
+        return check(this::show, hosts -> HostsCommand.show(this, hosts, isWide));
     }
 
     private int show(RaftClient<?, ?, ?> client, Optional<ClusterReport> ofHosts) {
@@ -89,7 +93,7 @@ public final class StatusCommand extends ConnectedCommand {
                 row.problem()));
         String id = clusterIdOf(client);
         print(
-                isWide ? report : new Status(rows, id, report.problems()),
+                isWide ? report : new Status(rows, id, report.problems(), report.problems()),
                 withClusterId(table + (isWide ? System.lineSeparator() + report.memberTable() : ""), id));
         ListedProblem.lines(report.problems()).forEach(this::tell);
         if (rows.stream().noneMatch(row -> row.role() == Role.LEADER)) {

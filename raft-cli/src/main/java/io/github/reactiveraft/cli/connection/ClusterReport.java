@@ -1,5 +1,6 @@
 package io.github.reactiveraft.cli.connection;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.github.reactiveraft.api.Diagnosis;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftAdmin;
@@ -250,6 +251,12 @@ public record ClusterReport(
 
     private static <T> long most(Collection<T> all, ToLongFunction<T> number) {
         return all.stream().mapToLong(number).max().orElse(-1);
+    }
+
+    /** For the JSON: each form of {@code raft status} has the causes under this name. */
+    @JsonProperty
+    public List<ListedProblem> problemDetails() {
+        return problems;
     }
 
     /** The problems that fail a command. */

@@ -46,7 +46,8 @@ public abstract class ConnectedCommand extends ReportingCommand {
             implements Codecs<byte[], byte[], byte[]> {}
 
     /** Begins like every other failure in JSON. */
-    private record NoAnswer(String error, String message, List<ListedProblem> problems) {}
+    private record NoAnswer(
+            String error, String message, List<ListedProblem> problems, List<ListedProblem> problemDetails) {}
 
     private record Done(String done, @Nullable String name) {}
 
@@ -197,6 +198,7 @@ public abstract class ConnectedCommand extends ReportingCommand {
                         new NoAnswer(
                                 failure.getClass().getSimpleName(),
                                 problems.get(0).text(),
+                                problems,
                                 problems),
                         "");
             }

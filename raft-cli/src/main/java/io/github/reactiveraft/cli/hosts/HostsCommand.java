@@ -42,7 +42,7 @@ public final class HostsCommand extends ConnectedCommand {
             int groups,
             boolean balanced,
             boolean balancingPaused,
-            List<?> problems,
+            List<String> problems,
             @Nullable String clusterId,
             List<ListedProblem> problemDetails) {}
 
@@ -82,14 +82,11 @@ public final class HostsCommand extends ConnectedCommand {
 
     @Override
     protected int run() {
-        return orSeedErrors(() -> withAllGroups(hosts -> show(this, hosts, isWide, false)));
+        return orSeedErrors(() -> withAllGroups(hosts -> show(this, hosts, isWide)));
     }
 
-    /**
-     * Prints the hosts. For {@code raft status}, the JSON has objects in {@code problems}, as it has with a main group.
-     * Scripts wait until that list is empty, so the warnings are only in {@code problemDetails}.
-     */
-    public static int show(ConnectedCommand command, Hosts hosts, boolean isWide, boolean isStatus) {
+    /** Prints the hosts. Scripts wait until {@code problems} is empty, so the warnings are only in the details. */
+    public static int show(ConnectedCommand command, Hosts hosts, boolean isWide) {
         Placement now = hosts.placement();
         List<Row> rows = now.hosts().values().stream().map(Row::of).toList();
         TextTable table = new TextTable("HOST", "ADDRESS", "ZONE", "STATE", "CATALOG", "REPLICAS", "LEADERS", "KINDS");
@@ -121,7 +118,7 @@ public final class HostsCommand extends ConnectedCommand {
                                 now.groups().size(),
                                 now.isBalanced(),
                                 now.isBalancingPaused(),
-                                isStatus ? report.failures() : problems,
+                                problems,
                                 hosts.clusterId(),
                                 report.problems()),
                 withClusterId(text.toString(), hosts.clusterId()));
