@@ -96,7 +96,7 @@ public final class DiagnoseCommand extends ConnectedCommand {
         return shown.isHealthy() || isOver ? ExitCodes.DONE : ExitCodes.REFUSED;
     }
 
-    /** A member's own diagnosis leaves out the early warnings, and those of the other members. */
+    /** A member's own diagnosis leaves out the warnings from figures, and those of the other members. */
     private static Diagnosis besideWarnings(Diagnosis asked) {
         return new Diagnosis(asked.cause(), asked.members(), asked.sentence() + ". But there are warnings");
     }

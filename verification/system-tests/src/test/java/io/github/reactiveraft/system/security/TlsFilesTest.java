@@ -87,6 +87,7 @@ class TlsFilesTest extends SecuredFixture {
                 .singleElement()
                 .matches(one ->
                         one.severity().equals("WARNING") && one.sentence().contains("Renew a certificate"));
+        assertThat(node.diagnosis().sentence()).contains("Renew a certificate").doesNotContain("nothing is wrong");
 
         guide.run("member ca1 n1");
         await(() -> node.reportedProblems().isEmpty());

@@ -27,6 +27,7 @@ import io.github.reactiveraft.core.runtime.internal.peer.PeerMismatch;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -57,6 +58,7 @@ public final class NodeDiagnosis {
     private final StatusPublisher publisher;
     private final InboundRequestTracker contacts;
     private final LocalProblems local;
+    private final Supplier<Stream<Problem>> earlyWarnings;
     private @Nullable Diagnosis reported;
     private long reportedAt;
 
@@ -67,7 +69,8 @@ public final class NodeDiagnosis {
             RaftLoop loop,
             StatusPublisher publisher,
             InboundRequestTracker contacts,
-            LocalProblems local) {
+            LocalProblems local,
+            Supplier<Stream<Problem>> earlyWarnings) {
         this.group = group;
         this.transport = transport;
         this.peers = peers;
@@ -75,6 +78,7 @@ public final class NodeDiagnosis {
         this.publisher = publisher;
         this.contacts = contacts;
         this.local = local;
+        this.earlyWarnings = earlyWarnings;
         // The catalog's replica tells the problem of the transport that all groups of its host share.
         group.failing().monitor(transport::problem, group.settings().group().equals(HostAdmin.CATALOG_GROUP));
     }
@@ -103,7 +107,7 @@ public final class NodeDiagnosis {
         List<MemberFacts> members =
                 peers.members().stream().map(peer -> member(peer, view)).toList();
         List<Problem> found = DiagnosisRules.complete(facts, all, members, contacts.lateInterval());
-        return new NodeProblems(facts, facts.hasLeader() ? found : withSuccessor(found, facts, view));
+        return new NodeProblems(facts, facts.hasLeader() ? found : withSuccessor(found, facts, view), earlyWarnings);
     }
 
     /**

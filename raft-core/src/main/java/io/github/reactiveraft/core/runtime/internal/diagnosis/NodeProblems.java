@@ -17,6 +17,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -32,8 +33,15 @@ public final class NodeProblems {
 
     private final NodeFacts facts;
     private final List<Problem> all;
+    private final Supplier<Stream<Problem>> earlyWarnings;
 
     NodeProblems(NodeFacts facts, List<Problem> all) {
+        this(facts, all, Stream::empty);
+    }
+
+    /** @param earlyWarnings those of the whole process, which only the sentence of a healthy diagnosis has */
+    NodeProblems(NodeFacts facts, List<Problem> all, Supplier<Stream<Problem>> earlyWarnings) {
+        this.earlyWarnings = earlyWarnings;
         this.facts = facts;
         this.all = List.copyOf(all);
     }
@@ -90,8 +98,9 @@ public final class NodeProblems {
             List<Problem> mentioned = all.stream()
                     .filter(problem -> MENTIONED.contains(problem.code()))
                     .toList();
-            String rest = mentioned.stream()
-                    .filter(problem -> problem.equals(mentioned.get(0)) || problem.code() == ProblemCode.LONG_WAIT)
+            Stream<Problem> own = mentioned.stream()
+                    .filter(problem -> problem.equals(mentioned.get(0)) || problem.code() == ProblemCode.LONG_WAIT);
+            String rest = Stream.concat(own, earlyWarnings.get())
                     .map(problem -> ". " + problem.sentence())
                     .reduce(String::concat)
                     .orElse(", and nothing is wrong");

@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Warns of what is about to run out in a process: its memory budget and its certificate. Nothing fails yet, so neither
- * the diagnosis nor the health has these warnings. For any thread.
+ * Warns of what is about to run out in a process: its memory budget and its certificate. Nothing fails yet, so the
+ * diagnosis stays healthy, and only its sentence has these warnings. For any thread.
  */
 record EarlyWarnings(NodeId self, RaftTransport transport, NodeTime time) {
 

@@ -18,6 +18,7 @@ import io.github.reactiveraft.core.runtime.internal.peer.PeerClients;
 import io.github.reactiveraft.core.runtime.internal.peer.RepairEntrySource;
 import io.github.reactiveraft.core.runtime.internal.role.Followers;
 import io.github.reactiveraft.core.runtime.internal.speed.SpeedCheck;
+import java.util.stream.Stream;
 import org.slf4j.ILoggerFactory;
 
 /**
@@ -64,8 +65,16 @@ final class RequestParts<C, Q, R> {
         survey = new MemberStatusCollector(group, transport, peers::members, loop::view, publisher);
         speeds = new SpeedCheck(
                 group, loop, peers, replication.succession, frontend.proposals().append(Proposal.noop(), () -> {}));
-        diagnosis =
-                new NodeDiagnosis(group, transport, peers, loop, publisher, replication.contacts, newLocalProblems());
+        EarlyWarnings warnings = new EarlyWarnings(group.self(), transport, group.time());
+        diagnosis = new NodeDiagnosis(
+                group,
+                transport,
+                peers,
+                loop,
+                publisher,
+                replication.contacts,
+                newLocalProblems(),
+                () -> warnings.of(Stream.of(group.heap())));
         reporter = new Reporter(
                 group,
                 replication.storage,
@@ -74,7 +83,7 @@ final class RequestParts<C, Q, R> {
                 publisher,
                 diagnosis,
                 state.replica,
-                new EarlyWarnings(group.self(), transport, group.time()),
+                warnings,
                 replication.logClock::estimate);
         operators = newOperatorRequests();
 
