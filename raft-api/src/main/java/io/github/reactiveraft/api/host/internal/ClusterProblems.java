@@ -273,7 +273,8 @@ public final class ClusterProblems {
         boolean isUnderWay = ofGroup == ProblemCode.CREATING || ofGroup == ProblemCode.DELETING;
         boolean isMoving = !group.hosts().equals(group.targetHosts())
                 || !group.hosts().contains(problem.subject().reporter());
-        if ((code.isLackOfLeader() && group.leader().leader().isEmpty() && !led.contains(problem.group()))
+        boolean lacksLeader = group.leader().leader().isEmpty() && !led.contains(problem.group());
+        if ((code.isLackOfLeader() && lacksLeader)
                 || (isUnderWay && (code.isSilence() || OF_MOVES.contains(code) || code.isLackOfLeader()))
                 || (isMoving && code == ProblemCode.REMOVED)) {
             return Optional.empty();
@@ -281,6 +282,10 @@ public final class ClusterProblems {
         Problem weighed = code == ProblemCode.ELECTION || (isMoving && OF_MOVES.contains(code))
                 ? problem.with(Severity.WARNING)
                 : problem;
+        if (lacksLeader && (code == ProblemCode.NOT_ADDED || code == ProblemCode.CHANGING_MEMBERS)) {
+            // Only a leader adds a replica.
+            weighed = weighed.suspecting(group.hosts());
+        }
         return Optional.of(
                 switch (code) {
                     // Hosts add their replicas by themselves, so the advice for a single node would mislead.

@@ -38,6 +38,9 @@ final class ReplicaSlot {
     /** Whether that is because it had to stop, and not because a start or a deletion has failed. */
     boolean hasStopped;
 
+    /** Whether the latest start or deletion has failed for lack of room on the disk, which all replicas share. */
+    boolean lacksSpace;
+
     /** Why its imported state has no room, or empty. It is not tried again until the group or the host restarts. */
     String refusal = "";
 

@@ -6,6 +6,7 @@ import io.github.reactiveraft.api.host.GroupId;
 import io.github.reactiveraft.api.host.LocalReplica;
 import io.github.reactiveraft.api.session.Problem;
 import io.github.reactiveraft.api.session.ProblemCode;
+import io.github.reactiveraft.api.spi.StorageException;
 import io.github.reactiveraft.core.host.internal.catalog.Catalog;
 import io.github.reactiveraft.core.host.internal.catalog.CatalogGroup;
 import io.github.reactiveraft.core.host.internal.plan.HostReport;
@@ -209,10 +210,14 @@ final class Replicas {
         busyCount++;
         Mono<Void> done = work.then()
                 .publishOn(loop.scheduler())
-                .doOnError(failure -> fail(
-                        slot,
-                        Objects.requireNonNullElse(failure.getMessage(), failure.toString()),
-                        loop.tick() + parts.ticks(RETRY_TIMEOUTS)))
+                .doOnError(failure -> {
+                    fail(
+                            slot,
+                            Objects.requireNonNullElse(failure.getMessage(), failure.toString()),
+                            loop.tick() + parts.ticks(RETRY_TIMEOUTS));
+                    slot.lacksSpace = failure.getCause() instanceof StorageException storage
+                            && storage.reason() == StorageException.Reason.FULL;
+                })
                 .onErrorComplete()
                 .doOnTerminate(() -> {
                     slot.isBusy = false;
@@ -241,6 +246,7 @@ final class Replicas {
                     problem);
         }
         slot.problem = problem;
+        slot.lacksSpace = false;
         slot.retryAt = retryAt;
     }
 
@@ -386,11 +392,14 @@ final class Replicas {
             case PROCESS_STALLED, MOVE_REFUSED, IMPORT_REFUSED ->
                 Optional.of(parts.problem(fault.code(), slot.id.name(), fault.text()));
             case STOPPED, START_FAILED ->
-                Optional.of(parts.problem(
-                        fault.code(),
-                        slot.id.name(),
-                        Placements.ofReplica(catalog.group(slot.id), parts.self(), fault.text())
-                                + ". This is about one replica, not the whole host: see docs/operate/hosts.md"));
+                Optional.of(
+                        parts.problem(
+                                fault.code(),
+                                slot.id.name(),
+                                Placements.ofReplica(catalog.group(slot.id), parts.self(), fault.text())
+                                        + (slot.lacksSpace
+                                                ? ". The host then tries again by itself"
+                                                : ". This is about one replica, not the whole host: see docs/operate/hosts.md")));
             default -> Optional.empty();
         };
     }

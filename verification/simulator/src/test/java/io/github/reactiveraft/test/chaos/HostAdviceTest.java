@@ -438,6 +438,45 @@ class HostAdviceTest {
     }
 
     @Test
+    void replicaStartsWhenItsDiskHasRoom() {
+        create(A.withHosts("h1", "h2"));
+        hosts.fullDisk("h3");
+        begin(admin().moveGroup(A.withHosts("h1", "h3")));
+        assertThat(assertAdvises(ProblemCode.START_FAILED, "Free some space"))
+                .map(tree -> tree.cause().sentence())
+                .singleElement()
+                .asString()
+                .endsWith("tries again by itself");
+        assertThat(placement().problems()).singleElement().asString().contains("Free some space");
+
+        hosts.freeDisk("h3");
+
+        assertIsWell();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {100, 1500})
+    void replicaThatWaitsToBeAddedIsListedUnderTheDeadHostOfItsGroup(int millisOfMove) {
+        create(A.withHosts("h1"));
+        put("a", 20);
+        add("h4");
+        List.of("h1", "h2", "h3").forEach(host -> hosts.slowLink(host, "h4", Duration.ofMillis(80)));
+        admin().moveGroup(A.withHosts("h4")).subscribe(step -> {}, failure -> {});
+        hosts.advance(Duration.ofMillis(millisOfMove));
+        hosts.crash("h1");
+        assertThat(report()).singleElement().satisfies(tree -> {
+            assertThat(tree.cause().code()).isEqualTo(ProblemCode.UNREACHABLE);
+            assertThat(tree.consequences())
+                    .map(Problem::code)
+                    .contains(millisOfMove == 100 ? ProblemCode.CATCHING_UP : ProblemCode.CHANGING_MEMBERS);
+        });
+
+        hosts.restart("h1");
+
+        assertIsWell();
+    }
+
+    @Test
     void figuresThatFailAreCorrected() {
         create(A);
         areFiguresFailing = true;

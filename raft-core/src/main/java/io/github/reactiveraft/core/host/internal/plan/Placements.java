@@ -13,6 +13,7 @@ import io.github.reactiveraft.core.host.internal.catalog.CatalogHost;
 import io.github.reactiveraft.core.protocol.Quorum;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -209,7 +210,9 @@ public final class Placements {
                                 host,
                                 "Group " + name + " on " + host + ": " + ofReplica(group, host, fault.text()))))
                 // All are errors, even a disabled handler: no probe of a host shows that, unlike a single node's.
-                .map(problem -> problem.with(Problem.Severity.ERROR));
+                .map(problem -> problem.with(Problem.Severity.ERROR))
+                // A refused move follows from the problem of the replica that it waits for.
+                .sorted(Comparator.comparing(problem -> problem.code() == ProblemCode.MOVE_REFUSED));
         return Stream.concat(ofReplicas, Stream.ofNullable(ofWholeGroup(view, group)));
     }
 
