@@ -20,7 +20,11 @@ record HostZoneCheck(Placement placement) {
     Optional<String> violation() {
         return placement.groups().values().stream()
                 .flatMap(group -> violation(group).map(what -> group + what).stream())
-                .findFirst();
+                .findFirst()
+                .or(() -> placement.zoneAdvice().stream()
+                        .filter(advice -> !advice.contains(WARNING) && !advice.contains(MISSING))
+                        .map(advice -> "The advice on zones has another problem: " + advice)
+                        .findFirst());
     }
 
     private Optional<String> violation(GroupStatus group) {

@@ -60,6 +60,9 @@ public record ProblemCheck(
     /** The longest probation is over by then, and so is whatever the faults before this check have left to do. */
     private static final Duration SETTLED = Duration.ofMinutes(11);
 
+    /** The last commands have ended by then, the groups are idle, and they have compared their last digests. */
+    private static final Duration IDLE = Duration.ofSeconds(30);
+
     private static final Duration CLOCK_ERROR = Duration.ofHours(5);
 
     private static final Duration ROUND = Duration.ofSeconds(1);
@@ -108,7 +111,7 @@ public record ProblemCheck(
     public enum Sequel {
         /** It is repaired, and the commands go on. */
         REPAIR,
-        /** It is repaired, and no command follows. */
+        /** The groups become idle, and then it is repaired. No command follows, also while the member crashes later. */
         IDLE_REPAIR,
         /** The member with the fault crashes. */
         CRASH,
@@ -144,13 +147,7 @@ public record ProblemCheck(
             if (sequel != Sequel.REPAIR) {
                 commands.dispose();
             }
-            if (sequel == Sequel.TWO_CRASHES && members.size() > 2) {
-                members.get((members.indexOf(victim) + 1) % members.size()).kill(false);
-                simulation.advance(NOTICED);
-            }
-            if (sequel == Sequel.CRASH || sequel == Sequel.TWO_CRASHES) {
-                requireCrashIsReported(victim);
-            }
+            follow(sequel, victim);
         } catch (Finding finding) {
             commands.dispose();
             throw finding;
@@ -161,6 +158,9 @@ public record ProblemCheck(
         }
         try {
             await(FORGOTTEN, "A problem outlives the fault " + fault + " of " + victim.id(), ProblemCheck::isOver);
+            if (sequel == Sequel.IDLE_REPAIR) {
+                crashWhileIdle(victim);
+            }
         } finally {
             commands.dispose();
         }
@@ -172,6 +172,32 @@ public record ProblemCheck(
         return found;
     }
 
+    private void follow(Sequel sequel, SimMachine victim) {
+        if (sequel == Sequel.IDLE_REPAIR) {
+            simulation.advance(IDLE);
+        } else if (sequel == Sequel.TWO_CRASHES && members.size() > 2) {
+            SimMachine other = members.get((members.indexOf(victim) + 1) % members.size());
+            other.kill(false);
+            simulation.advance(NOTICED);
+            requireCrashIsReported(victim);
+            requireCrashIsReported(other);
+        } else if (sequel != Sequel.REPAIR) {
+            requireCrashIsReported(victim);
+        }
+    }
+
+    /** What idle groups have last seen of the member must neither come back, nor hide its crash, nor outlive that. */
+    private void crashWhileIdle(SimMachine victim) {
+        simulation.advance(IDLE);
+        await(Duration.ZERO, "An idle cluster without a fault has problems", ProblemCheck::isOver);
+        try {
+            requireCrashIsReported(victim);
+        } finally {
+            victim.start();
+        }
+        await(FORGOTTEN, "A problem outlives the crash of the idle " + victim.id(), ProblemCheck::isOver);
+    }
+
     /** A probation is a consequence that is still true when the fault is over. */
     private static boolean isOver(List<Tree> trees) {
         return trees.stream().flatMap(Tree::all).allMatch(problem -> problem.code() == ProblemCode.ON_PROBATION);
@@ -181,7 +207,7 @@ public record ProblemCheck(
         victim.kill(false);
         await(
                 NOTICED,
-                "The crash of " + victim.id() + " is hidden by its earlier fault",
+                "The crash of " + victim.id() + " is hidden by an earlier fault",
                 trees -> trees.stream()
                         .map(Tree::cause)
                         .filter(cause -> victim.id().equals(cause.member()))
