@@ -160,7 +160,7 @@ public final class GatewayClient<C, Q, R> implements RaftClient<C, Q, R> {
 
     /**
      * Commands that were shed for a long wait do not wait here instead. They would all return when the member's queue
-     * is empty, with little of their callers' patience left, and begin the next overload (ADR 0085).
+     * is empty, with little of their callers' timeout left, and begin the next overload (ADR 0085).
      */
     private static boolean mayPass(Throwable failure) {
         return failure instanceof RaftException.Unavailable

@@ -30,7 +30,7 @@ final class Load {
     private final String filler;
     private final List<Call> calls = new ArrayList<>();
     private long acknowledgedCount;
-    private UnaryOperator<Mono<?>> patience = call -> call;
+    private UnaryOperator<Mono<?>> withTimeout = call -> call;
 
     record Caller(boolean isRemote, int group, Application.Writer writer) {}
 
@@ -54,7 +54,7 @@ final class Load {
 
     /** From now on, callers give up after this time, and try twice more with a new command, as HTTP clients do. */
     void impatient(Duration timeout) {
-        patience = call -> call.timeout(timeout, timers)
+        withTimeout = call -> call.timeout(timeout, timers)
                 .retryWhen(Retry.max(2)
                         .filter(TimeoutException.class::isInstance)
                         .onRetryExhaustedThrow((spec, signal) -> signal.failure()));
@@ -101,7 +101,8 @@ final class Load {
         Call call = new Call(caller, now());
         calls.add(call);
         String payload = calls.size() + filler;
-        patience.apply(Mono.defer(() -> caller.writer().write(payload)))
+        withTimeout
+                .apply(Mono.defer(() -> caller.writer().write(payload)))
                 .doOnSuccess(result -> {
                     call.end = now();
                     acknowledgedCount++;

@@ -14,16 +14,16 @@ import reactor.core.publisher.Mono;
 /** Counts the bytes of the snapshot that a replica is receiving or loading, for its report. For any thread. */
 final class CopyMeter {
     private final LongSupplier nanos;
-    private final long patienceNanos;
+    private final long timeoutNanos;
     private volatile long loadedAt;
     private volatile Map<String, Long> received = Collections.emptyMap();
     private volatile Map<String, Long> loaded = Collections.emptyMap();
 
-    /** @param patience for so long after a chunk, a load counts as advancing */
-    CopyMeter(LongSupplier nanos, Duration patience) {
+    /** @param timeout for so long after a chunk, a load counts as advancing */
+    CopyMeter(LongSupplier nanos, Duration timeout) {
         this.nanos = nanos;
-        this.patienceNanos = patience.toNanos();
-        this.loadedAt = nanos.getAsLong() - patienceNanos;
+        this.timeoutNanos = timeout.toNanos();
+        this.loadedAt = nanos.getAsLong() - timeoutNanos;
     }
 
     <T> Mono<T> receiving(Mono<T> fetch) {
@@ -44,7 +44,7 @@ final class CopyMeter {
     }
 
     boolean hasLoadedLately() {
-        return nanos.getAsLong() - loadedAt < patienceNanos;
+        return nanos.getAsLong() - loadedAt < timeoutNanos;
     }
 
     /** Empty unless a copy is under way. */

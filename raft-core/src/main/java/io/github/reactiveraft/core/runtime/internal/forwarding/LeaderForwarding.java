@@ -151,7 +151,7 @@ public final class LeaderForwarding {
                             sendAlone(first.leader(), first.ticket(), first.payload(), checkOverdue))
                     .map(List::of)
                     .contextWrite(first.context());
-            return isSupportInDoubt(first) ? Mono.firstWithSignal(askForSupport(first.leader()), outcome) : outcome;
+            return shouldAskForSupport(first) ? Mono.firstWithSignal(askForSupport(first.leader()), outcome) : outcome;
         }
     }
 
@@ -159,7 +159,7 @@ public final class LeaderForwarding {
      * Whether the caller is to ask the leader now if it takes batches; true for one caller at a time. A batch is never
      * sent again, so only a transport that loses nothing is considered.
      */
-    private boolean isSupportInDoubt(ForwardedCommand command) {
+    private boolean shouldAskForSupport(ForwardedCommand command) {
         BatchSupport known = batchSupport;
         return (known == null || known.term() != publisher.status().term())
                 && command.isBatchable()

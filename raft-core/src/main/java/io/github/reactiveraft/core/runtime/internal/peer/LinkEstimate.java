@@ -101,7 +101,7 @@ public final class LinkEstimate {
         }
         if (isOnTrial(sentAt) && sentAt - cutAt >= 0 && delay > usual + allowed) {
             if (delay > fastest + electionNanos + allowed) {
-                doubtTheWay(delay);
+                onExcessiveDelay(delay);
             }
             // The cut has not helped, so this delay becomes usual. It is capped, because groups that share a link each
             // find that the queue is not theirs, and would add to it without a bound.
@@ -146,7 +146,7 @@ public final class LinkEstimate {
      * leaves a part of the smallest request. If the window is at its minimum already, the link itself has become
      * slower, and the shortest recent delay counts as that without a queue.
      */
-    private void doubtTheWay(long delay) {
+    private void onExcessiveDelay(long delay) {
         if (bytes == leastBytes) {
             fastest = fastestLately;
             fastestLately = delay;

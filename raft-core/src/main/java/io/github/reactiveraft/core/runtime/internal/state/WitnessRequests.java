@@ -24,7 +24,7 @@ import reactor.core.publisher.Mono;
 public final class WitnessRequests {
 
     /** A peer is asked for so many of the longest election timeouts, because it may still be replaying its own log. */
-    private static final int PATIENCE = 3;
+    private static final int ELECTION_TIMEOUTS = 3;
 
     private static final int ANSWER_BYTES = 3 * Long.BYTES;
 
@@ -49,10 +49,10 @@ public final class WitnessRequests {
     }
 
     private Mono<StoredDigest> ask(PeerClient peer, long index) {
-        Duration patience = group.timing().electionTimeoutMax().multipliedBy(PATIENCE);
+        Duration timeout = group.timing().electionTimeoutMax().multipliedBy(ELECTION_TIMEOUTS);
         Bytes question =
                 Bytes.copyOf(ByteBuffer.allocate(Long.BYTES).putLong(index).flip());
-        return Mono.defer(() -> peer.ask(MessageType.PRESENT_DIGEST.message(question), patience))
+        return Mono.defer(() -> peer.ask(MessageType.PRESENT_DIGEST.message(question), timeout))
                 .filter(reply -> view.get().recognises(reply.from()))
                 .map(PeerReply::response)
                 .ofType(Forwarded.class)
@@ -65,7 +65,7 @@ public final class WitnessRequests {
                         Mono.delay(group.timing().heartbeat(), group.loop()).then(Mono.empty()))
                 .repeat()
                 .next()
-                .take(patience, group.loop());
+                .take(timeout, group.loop());
     }
 
     /** The answer is empty unless the node has a checked state at the index or later; from any thread. */
