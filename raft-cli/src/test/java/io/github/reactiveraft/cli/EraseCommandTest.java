@@ -135,6 +135,19 @@ class EraseCommandTest extends HostFixture {
         assertThat(raft("erase --group a.0of2").done()).doesNotContain("consumer");
     }
 
+    @Test
+    void consumersOfAGroupThatIsDeletedBeforeItsTurnAreNamed() {
+        raft("groups create a --kind parrot --replicas 1").done();
+        raft("groups create b --kind staged --replicas 1").done();
+        raft("groups create source --kind parrot --replicas 1").done();
+        beforeSnapshot = parrot.client(first(), "a")
+                .submit(new Say("secret"), DELIVERY)
+                .then(first().admin().deleteGroup("source"))
+                .cache();
+
+        assertThat(raft("erase --timeout 3s").done()).contains("a consumer has passed");
+    }
+
     /** The group b takes the place of one that the command has listed, as a group that is replaced does. */
     @ParameterizedTest
     @ValueSource(strings = {"b", "c"})

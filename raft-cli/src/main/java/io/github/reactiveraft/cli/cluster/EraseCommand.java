@@ -82,8 +82,11 @@ public final class EraseCommand extends ConnectedCommand {
             }
             attempt(HostAdmin.CATALOG_GROUP, name -> erase(name, hosts.members()));
             if (highestExitCode() == ExitCodes.DONE) {
+                Placement after = latestPlacement(hosts);
+                // A group that was deleted before its turn has not told whether it had consumers.
+                hasConsumers |= !onlyIn(listed, after).isEmpty();
                 // A new group may have taken over a directory before its host has looked for stray ones.
-                onlyIn(latestPlacement(hosts), listed).forEach(eraseGroup);
+                onlyIn(after, listed).forEach(eraseGroup);
             }
         }
         return highestExitCode();
