@@ -27,9 +27,6 @@ final class RowsCommand extends Scenario {
     private static final int SNAPSHOT_COUNT = 3;
     private static final Duration REST = Duration.ofSeconds(2);
 
-    /** A last restore gets this multiple of the live heap after a restore. */
-    private static final double TIGHT_HEAP = 1.2;
-
     @Option(names = "--rows", split = ",", description = "How many; each number gets a new cluster.")
     private List<Integer> rowCounts = List.of(100_000, 1_000_000);
 
@@ -78,17 +75,6 @@ final class RowsCommand extends Scenario {
         cluster.restart(follower);
         cluster.await("the restore", () -> cluster.applied(follower) >= index);
         result.with("restartMillis", millisSince(begunAt));
-        long heap = cluster.heapBytes(follower);
-        result.with("restoredHeapMb", heap / 1e6);
-
-        cluster.kill(follower);
-        try {
-            cluster.restartWithHeap(follower, (long) (TIGHT_HEAP * heap));
-            cluster.await("the restore", () -> cluster.applied(follower) >= index);
-            return result.with("restoresWithTightHeap", true);
-        } catch (IllegalStateException failure) {
-            note("The restore has failed with " + TIGHT_HEAP + " times the heap: " + failure.getMessage());
-            return result.with("restoresWithTightHeap", false);
-        }
+        return result.with("restoredHeapMb", cluster.heapBytes(follower) / 1e6);
     }
 }

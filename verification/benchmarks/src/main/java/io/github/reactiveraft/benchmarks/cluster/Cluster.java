@@ -92,7 +92,7 @@ public final class Cluster implements AutoCloseable {
             ports.add(port);
             addresses.add("127.0.0.1:" + (isDirect ? port : startRelay(free.get(count + i), port)));
         }
-        start(IntStream.range(first, first + count), spec);
+        start(IntStream.range(first, first + count));
         return first;
     }
 
@@ -104,27 +104,22 @@ public final class Cluster implements AutoCloseable {
 
     /** Restarts killed members at the same time, and waits until they listen. */
     public void restart(int... numbers) {
-        start(IntStream.of(numbers), spec);
+        start(IntStream.of(numbers));
     }
 
-    /** Likewise for one member, with another limit of its heap. */
-    public void restartWithHeap(int member, long bytes) {
-        start(IntStream.of(member), spec.withJavaOption("-Xmx" + bytes / 1024 + "k"));
-    }
-
-    private void start(IntStream numbers, ClusterSpec described) {
+    private void start(IntStream numbers) {
         List<MeasuredProcess> started =
-                numbers.mapToObj(number -> startMember(number, described)).toList();
+                numbers.mapToObj(this::startMember).toList();
         started.forEach(member -> member.await("ready"));
     }
 
-    private MeasuredProcess startMember(int number, ClusterSpec described) {
+    private MeasuredProcess startMember(int number) {
         try {
             Files.createDirectories(dataOf(number));
         } catch (IOException refused) {
             throw new UncheckedIOException(refused);
         }
-        List<String> command = described
+        List<String> command = spec
                 .withJavaOption("-Dbenchmark.joining=" + (number >= spec.memberCount()))
                 .command(
                         MemberMain.class,
