@@ -61,17 +61,21 @@ class EraseCommandTest extends HostFixture {
     }
 
     private volatile Mono<Void> beforeSnapshot = Mono.empty();
+    private volatile Mono<Void> beforeLaterSnapshot = Mono.empty();
     private volatile Map<String, Long> figures = Map.of();
 
     private final class Staged extends ForwardingStateMachine<ServiceMessage, ServiceMessage, ServiceMessage> {
 
-        Staged() {
+        private final Mono<Void> first;
+
+        Staged(Mono<Void> first) {
             super(parrot.machine());
+            this.first = first;
         }
 
         @Override
         public Publisher<ByteBuffer> snapshot() {
-            return beforeSnapshot.thenMany(super.snapshot());
+            return first.thenMany(super.snapshot());
         }
 
         @Override
@@ -85,7 +89,8 @@ class EraseCommandTest extends HostFixture {
         electionTimeout = ABOVE_ANY_PAUSE;
         moreKinds = server -> server.kind("parrot", parrot::machineFor)
                 .kind("discarding", group -> new Discarding())
-                .kind("staged", group -> new Staged());
+                .kind("staged", group -> new Staged(Mono.defer(() -> beforeSnapshot)))
+                .kind("staged-later", group -> new Staged(Mono.defer(() -> beforeLaterSnapshot)));
         bootstrap(1);
     }
 
@@ -198,6 +203,22 @@ class EraseCommandTest extends HostFixture {
         raft("erase --timeout 3s").done();
 
         assertThat(directory).doesNotExist();
+    }
+
+    @Test
+    void groupThatIsCreatedAndDeletedMeanwhileIsLeftToTheHosts() {
+        raft("groups create a --kind staged --replicas 1").done();
+        beforeSnapshot = first().admin()
+                .createGroup(GroupSpec.of("b", "staged-later").withReplicas(1))
+                .then(first().admin().createGroup(GroupSpec.of("c", "echo").withReplicas(1)))
+                .then()
+                .cache();
+        beforeLaterSnapshot = first().admin().deleteGroup("c").cache();
+
+        Run erase = raft("erase --timeout 3s");
+
+        assertThat(erase.done()).contains("a consumer has passed");
+        assertThat(erase.err()).containsSubsequence("c: it was deleted meanwhile", "Hosts: h1 has erased");
     }
 
     @Test

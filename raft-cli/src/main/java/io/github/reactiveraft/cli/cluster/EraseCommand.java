@@ -13,11 +13,11 @@ import io.github.reactiveraft.cli.connection.Hosts;
 import io.github.reactiveraft.cli.report.ExitCodes;
 import io.github.reactiveraft.transport.rsocket.internal.PrintableText;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -72,24 +72,37 @@ public final class EraseCommand extends ConnectedCommand {
     }
 
     private int eraseAll(Hosts hosts) {
-        Consumer<String> eraseGroup =
-                group -> attempt(group, name -> erase(name, hosts.client().group(name, ANY_BYTES)));
         Placement listed = hosts.hasCatalog() ? latestPlacement(hosts) : hosts.placement();
-        listed.groups().keySet().forEach(eraseGroup);
+        eraseGroups(hosts, listed.groups().keySet());
         if (hosts.hasCatalog()) {
-            if (highestExitCode() != ExitCodes.DONE) {
-                onlyIn(listed, latestPlacement(hosts)).forEach(this::leaveToTheHosts);
-            }
-            attempt(HostAdmin.CATALOG_GROUP, name -> erase(name, hosts.members()));
+            leaveDeletedToTheHosts(hosts, listed);
+            eraseHosts(hosts);
             if (highestExitCode() == ExitCodes.DONE) {
-                Placement after = latestPlacement(hosts);
-                // A group that was deleted before its turn has not told whether it had consumers.
-                hasConsumers |= !onlyIn(listed, after).isEmpty();
-                // A new group may have taken over a directory before its host has looked for stray ones.
-                onlyIn(after, listed).forEach(eraseGroup);
+                eraseNewGroups(hosts, listed);
             }
         }
         return highestExitCode();
+    }
+
+    /** A new group may have taken over a directory before its host has looked for stray ones. */
+    private void eraseNewGroups(Hosts hosts, Placement listed) {
+        Placement after = latestPlacement(hosts);
+        // A group that was deleted before its turn has not told whether it had consumers.
+        hasConsumers |= !onlyIn(listed, after).isEmpty();
+        eraseGroups(hosts, onlyIn(after, listed));
+        if (leaveDeletedToTheHosts(hosts, after)) {
+            hasConsumers = true;
+            eraseHosts(hosts);
+        }
+    }
+
+    private void eraseGroups(Hosts hosts, Collection<String> groups) {
+        groups.forEach(group ->
+                attempt(group, name -> erase(name, hosts.client().group(name, ANY_BYTES))));
+    }
+
+    private void eraseHosts(Hosts hosts) {
+        attempt(HostAdmin.CATALOG_GROUP, name -> erase(name, hosts.members()));
     }
 
     /** If the catalog has no leader, the command fails, but the groups that are known are still erased. */
@@ -114,10 +127,15 @@ public final class EraseCommand extends ConnectedCommand {
                 .toList();
     }
 
-    private void leaveToTheHosts(String group) {
-        tell(label(group) + "it was deleted meanwhile, so the hosts erase it");
-        exitCodes.remove(group);
-        failed.remove(group);
+    /** After a failure, forgets the results of the groups that are deleted by now. Returns whether there are any. */
+    private boolean leaveDeletedToTheHosts(Hosts hosts, Placement listed) {
+        List<String> deleted = highestExitCode() == ExitCodes.DONE ? List.of() : onlyIn(listed, latestPlacement(hosts));
+        for (String group : deleted) {
+            tell(label(group) + "it was deleted meanwhile, so the hosts erase it");
+            exitCodes.remove(group);
+            failed.remove(group);
+        }
+        return !deleted.isEmpty();
     }
 
     private void attempt(String group, ToIntFunction<String> work) {

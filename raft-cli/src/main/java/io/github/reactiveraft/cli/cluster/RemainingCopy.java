@@ -95,7 +95,8 @@ record RemainingCopy(
                     group,
                     "retired fields of rows",
                     "fields: " + figures.get("retired-fields"),
-                    "a command writes each row again, or you export the table and import it with --overwrite"));
+                    "each row is written again, as by an export and an import with --overwrite (this line stays as long"
+                            + " as the fields are retired)"));
         }
         long failedCount = figures.getOrDefault("failed", 0L);
         if (failedCount > 0) {

@@ -108,8 +108,7 @@ public final class Cluster implements AutoCloseable {
     }
 
     private void start(IntStream numbers) {
-        List<MeasuredProcess> started =
-                numbers.mapToObj(this::startMember).toList();
+        List<MeasuredProcess> started = numbers.mapToObj(this::startMember).toList();
         started.forEach(member -> member.await("ready"));
     }
 
@@ -119,8 +118,7 @@ public final class Cluster implements AutoCloseable {
         } catch (IOException refused) {
             throw new UncheckedIOException(refused);
         }
-        List<String> command = spec
-                .withJavaOption("-Dbenchmark.joining=" + (number >= spec.memberCount()))
+        List<String> command = spec.withJavaOption("-Dbenchmark.joining=" + (number >= spec.memberCount()))
                 .command(
                         MemberMain.class,
                         addresses,
