@@ -192,6 +192,27 @@ class DivergenceTest {
         assertThat(cluster.node(leader).orElseThrow().diagnosis().sentence()).doesNotContain("no majority agrees");
     }
 
+    /** The manual asks for a backup of each member first, and that takes a snapshot. */
+    @Test
+    void restartFromAWrongSnapshotOfTheWholeLogDoesNotEndTheReport() {
+        SimCluster<Long, String, Long> cluster = started(1, spec -> {}, 0L, 1L);
+        RaftNode<Long, String, Long> leader = cluster.node(leader(cluster)).orElseThrow();
+        int astray = 1 - leader(cluster);
+        spoil(cluster);
+        cluster.advance(LONG);
+        StepVerifier.create(cluster.node(astray).orElseThrow().admin().takeSnapshot(cluster.id(astray)))
+                .then(() -> cluster.advance(SOON))
+                .expectNextCount(1)
+                .verifyComplete();
+
+        cluster.crash(astray);
+        cluster.boot(astray);
+        cluster.connect(astray);
+        cluster.advance(LONG);
+
+        assertThat(leader.diagnosis().sentence()).contains("no majority agrees");
+    }
+
     @Test
     void ofTwoThatDifferNobodyStops() {
         SimCluster<Long, String, Long> cluster = started(1, spec -> {}, 0L, 1L);

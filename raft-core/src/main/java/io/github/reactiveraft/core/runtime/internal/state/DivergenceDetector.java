@@ -94,9 +94,7 @@ public final class DivergenceDetector {
     private Mono<Tally> compare(Digest own) {
         return Flux.fromIterable(peers.get())
                 .flatMap(peer -> ask(peer, own.index()), Membership.MAX_MEMBERS)
-                .scan(
-                        Tally.of(group.self(), own),
-                        (tally, reply) -> tally.with(reply.from().node(), ((Digest) reply.response()).value()))
+                .scan(Tally.of(group.self(), own), DivergenceDetector::withReply)
                 .doOnNext(this::report)
                 .doOnNext(this::requireAgreement)
                 .last();
@@ -104,9 +102,8 @@ public final class DivergenceDetector {
 
     /**
      * Asks the peers once more after a pause, if the tally is disputed, because an idle group takes no further digest.
-     * The questions take no step of the core, so they do not wake the group. A peer that is silent keeps its digest.
-     * One that no longer has it has restarted, and compares by itself as soon as it has one. Only the new answers can
-     * outvote this node.
+     * The questions take no step of the core, so they do not wake the group. A peer keeps its digest until it tells
+     * another, because a restart alone repairs nothing. Only the new answers can outvote this node.
      */
     private Mono<Tally> recheck(Tally former) {
         if (!isDisputed(former)) {
@@ -116,23 +113,20 @@ public final class DivergenceDetector {
         return Mono.delay(RECHECK_PAUSE, group.loop())
                 .flatMapIterable(waited -> peers.get())
                 .flatMap(peer -> peer.ask(question, group.timing().electionTimeoutMax()), Membership.MAX_MEMBERS)
-                .filter(reply -> reply.response() instanceof Digest)
-                .collectList()
-                .map(replies -> rechecked(former, replies));
+                .filter(reply -> counts(reply, question.index()))
+                .reduce(Tally.of(group.self(), former.own()), DivergenceDetector::withReply)
+                .doOnNext(this::report)
+                .doOnNext(this::requireAgreement)
+                .map(fresh -> updated(former, fresh));
     }
 
-    private Tally rechecked(Tally former, List<PeerReply> replies) {
-        Tally fresh = Tally.of(group.self(), former.own());
+    private static Tally withReply(Tally tally, PeerReply reply) {
+        return tally.with(reply.from().node(), ((Digest) reply.response()).value());
+    }
+
+    private Tally updated(Tally former, Tally fresh) {
         SortedMap<NodeId, Long> values = new TreeMap<>(former.values());
         values.keySet().retainAll(view.get().membership().members().keySet());
-        for (PeerReply reply : replies) {
-            values.remove(reply.from().node());
-            if (counts(reply, former.own().index())) {
-                fresh = fresh.with(reply.from().node(), ((Digest) reply.response()).value());
-            }
-        }
-        report(fresh);
-        requireAgreement(fresh);
         values.putAll(fresh.values());
         return new Tally(group.self(), former.own(), values);
     }

@@ -22,7 +22,6 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 import reactor.core.publisher.Sinks;
 import reactor.test.StepVerifier;
 
@@ -120,10 +119,8 @@ class DivergenceDetectorTest {
         assertThat(failures).isEmpty();
     }
 
-    /** A member that has restarted has the right digest, or none yet. */
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void differenceIsReportedUntilThePeerNoLongerHasItAndThenNobodyIsAsked(boolean hasDigest) {
+    @Test
+    void differenceIsReportedUntilThePeerHasTheSameDigestAndThenNobodyIsAsked() {
         start();
         takes(10, 0xA);
         bench.n2.last().answer(has(10, 0xB));
@@ -133,8 +130,10 @@ class DivergenceDetectorTest {
         awaitNextQuestion();
         bench.n2.last().answer(has(10, 0xB));
         awaitNextQuestion();
-        assertThat(group.failing().problems()).hasSize(1);
-        bench.n2.last().answer(hasDigest ? has(10, 0xA) : unknown(10));
+        bench.n2.last().answer(unknown(10));
+        awaitNextQuestion();
+        assertThat(group.failing().problems()).as("after a restart of the peer").hasSize(1);
+        bench.n2.last().answer(has(10, 0xA));
         bench.pass(MAX);
 
         assertThat(group.failing().problems()).isEmpty();
