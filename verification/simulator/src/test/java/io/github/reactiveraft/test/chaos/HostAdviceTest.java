@@ -448,6 +448,7 @@ class HostAdviceTest {
                 .asString()
                 .endsWith("tries again by itself");
         assertThat(placement().problems()).singleElement().asString().contains("Free some space");
+        assertAdvises(ProblemCode.MOVE_REFUSED, "'raft hosts' shows what keeps that host from running the replica");
 
         hosts.freeDisk("h3");
 

@@ -54,6 +54,10 @@ final class NewMemberCheck {
             }
             return loop.view().binding().isBound() ? peer.handshake(timeout) : peer.call(new GetStatus(), timeout);
         });
+        // A host starts its replicas by itself, and reports why it cannot.
+        String advice = group.host().isShared()
+                ? "'raft hosts' shows what keeps that host from running the replica"
+                : "start it, with the setting to join";
         return answer.retryWhen(Retry.fixedDelay(retryCount, timeout)
                         .scheduler(group.loop())
                         .onRetryExhaustedThrow((spec, last) -> last.failure()))
@@ -61,7 +65,7 @@ final class NewMemberCheck {
                         node,
                         "it does not answer ("
                                 + (failure instanceof TimeoutException ? "no answer in time" : failure.getMessage())
-                                + "): start it, with the setting to join"))
+                                + "): " + advice))
                 .doOnNext(reply -> requireUsable(node, reply))
                 .delayUntil(reply -> requireRoom(node))
                 .flatMap(reply -> versions.ofNewcomer(node).map(version -> new Newcomer(reply.from(), version)));
