@@ -78,7 +78,8 @@ final class ScheduledBackups {
         Counter failed = registry.counter("raft.backups", tags.and("outcome", "failed"));
         BackupSchedule schedule = new BackupSchedule(directory, interval, keepCount, wallMillis, true);
         Disposable report = host.monitor(() -> schedule.problem()
-                .map(text -> text + ". To end this sooner, restart this member while the others are ready"));
+                .map(text -> text + ". Once the cause is gone, a restart of this member ends this sooner: do that only"
+                        + " while the others are ready"));
         Flux<Path> backups = backups(host, schedule, timers, failure -> {
             failed.increment();
             LOG.atLevel(schedule.problem().isEmpty() ? Level.WARN : Level.DEBUG)
