@@ -83,11 +83,17 @@ public final class DivergenceDetector {
     public Flux<Tally> differences(Flux<Digest> taken) {
         return taken.onBackpressureLatest()
                 .flatMap(this::compare, StateDigests.KEPT, 1)
-                // A comparison that has waited for a peer may end after that of a later digest, which says more.
-                .scan((latest, next) -> next.own().index() < latest.own().index() ? latest : next)
+                .publish(tallies -> tallies.handle(this::warn).mergeWith(followDispute(tallies)));
+    }
+
+    /** Keeps the problem up to date with the latest digest, and emits nothing. */
+    private Mono<Tally> followDispute(Flux<Tally> tallies) {
+        // A comparison that has waited for a peer may end after that of a later digest, which says more.
+        return tallies.scan((latest, next) -> next.own().index() < latest.own().index() ? latest : next)
                 .distinctUntilChanged()
                 .switchMap(tally -> Mono.just(tally).expand(this::recheck))
-                .handle(this::warn);
+                .doOnNext(this::updateProblem)
+                .ignoreElements();
     }
 
     /** Asks all peers, for some election timeouts at most; fails as soon as this node is outvoted. */
@@ -180,8 +186,7 @@ public final class DivergenceDetector {
         return !tally.isUnanimous() && !tally.isConfirmed(new Quorum(view.get().membership()));
     }
 
-    /** Logs a difference once, for as long as it lasts. */
-    private void warn(Tally tally, SynchronousSink<Tally> warned) {
+    private void updateProblem(Tally tally) {
         if (!isDisputed(tally)) {
             agreeing.succeeded();
         } else {
@@ -191,6 +196,10 @@ public final class DivergenceDetector {
                             + ", and no majority agrees, so some answers are wrong: see docs/operate/divergence.md",
                     null);
         }
+    }
+
+    /** Logs a difference once, for as long as it lasts. */
+    private void warn(Tally tally, SynchronousSink<Tally> warned) {
         boolean isNews = !tally.isUnanimous() && !hasWarned;
         hasWarned = !tally.isUnanimous();
         if (isNews) {

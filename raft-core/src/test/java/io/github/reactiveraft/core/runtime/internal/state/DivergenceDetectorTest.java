@@ -56,6 +56,22 @@ class DivergenceDetectorTest {
     }
 
     @Test
+    void differenceIsLoggedEvenIfALaterDigestIsConfirmedFirst() {
+        start();
+        takes(10, 0xA);
+        bench.n2.last().answer(has(10, 0xB));
+        bench.n3.last().answer(unknown(10));
+        takes(20, 0xC);
+        bench.n2.last().answer(has(20, 0xC));
+        bench.n3.last().answer(has(20, 0xC));
+
+        bench.pass(LONG);
+
+        assertThat(told).hasSize(1);
+        assertThat(group.failing().problems()).isEmpty();
+    }
+
+    @Test
     void peersAreAskedAHeartbeatLater() {
         start();
         taken.tryEmitNext(has(10, 1));
