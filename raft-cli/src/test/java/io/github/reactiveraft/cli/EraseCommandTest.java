@@ -88,6 +88,7 @@ class EraseCommandTest extends HostFixture {
     void create() {
         electionTimeout = ABOVE_ANY_PAUSE;
         moreKinds = server -> server.kind("parrot", parrot::machineFor)
+                .kind("broken", group -> new Staged(Mono.error(new IllegalStateException("no snapshot"))))
                 .kind("discarding", group -> new Discarding())
                 .kind("staged", group -> new Staged(Mono.defer(() -> beforeSnapshot)))
                 .kind("staged-later", group -> new Staged(Mono.defer(() -> beforeLaterSnapshot)));
@@ -207,18 +208,37 @@ class EraseCommandTest extends HostFixture {
 
     @Test
     void groupThatIsCreatedAndDeletedMeanwhileIsLeftToTheHosts() {
-        raft("groups create a --kind staged --replicas 1").done();
-        beforeSnapshot = first().admin()
-                .createGroup(GroupSpec.of("b", "staged-later").withReplicas(1))
-                .then(first().admin().createGroup(GroupSpec.of("c", "echo").withReplicas(1)))
-                .then()
-                .cache();
+        createTwoGroupsDuringTheErasure();
         beforeLaterSnapshot = first().admin().deleteGroup("c").cache();
 
         Run erase = raft("erase --timeout 3s");
 
         assertThat(erase.done()).contains("a consumer has passed");
         assertThat(erase.err()).containsSubsequence("c: it was deleted meanwhile", "Hosts: h1 has erased");
+    }
+
+    @Test
+    void failureOfASuccessorWithTheSameNameIsNotForgotten() {
+        createTwoGroupsDuringTheErasure();
+        beforeLaterSnapshot = first().admin()
+                .deleteGroup("c")
+                .then(first().admin().createGroup(GroupSpec.of("c", "broken").withReplicas(1)))
+                .then()
+                .cache();
+
+        Run erase = raft("erase --timeout 3s");
+
+        erase.failed(1);
+        assertThat(erase.out()).contains("c: h1 has NOT erased");
+    }
+
+    private void createTwoGroupsDuringTheErasure() {
+        raft("groups create a --kind staged --replicas 1").done();
+        beforeSnapshot = first().admin()
+                .createGroup(GroupSpec.of("b", "staged-later").withReplicas(1))
+                .then(first().admin().createGroup(GroupSpec.of("c", "echo").withReplicas(1)))
+                .then()
+                .cache();
     }
 
     @Test

@@ -75,7 +75,9 @@ public final class EraseCommand extends ConnectedCommand {
         Placement listed = hosts.hasCatalog() ? latestPlacement(hosts) : hosts.placement();
         eraseGroups(hosts, listed.groups().keySet());
         if (hosts.hasCatalog()) {
-            leaveDeletedToTheHosts(hosts, listed);
+            if (highestExitCode() != ExitCodes.DONE) {
+                onlyIn(listed, latestPlacement(hosts)).forEach(this::leaveToTheHosts);
+            }
             eraseHosts(hosts);
             if (highestExitCode() == ExitCodes.DONE) {
                 eraseNewGroups(hosts, listed);
@@ -89,8 +91,13 @@ public final class EraseCommand extends ConnectedCommand {
         Placement after = latestPlacement(hosts);
         // A group that was deleted before its turn has not told whether it had consumers.
         hasConsumers |= !onlyIn(listed, after).isEmpty();
-        eraseGroups(hosts, onlyIn(after, listed));
-        if (leaveDeletedToTheHosts(hosts, after)) {
+        List<String> created = onlyIn(after, listed);
+        eraseGroups(hosts, created);
+        Placement last = created.isEmpty() ? after : latestPlacement(hosts);
+        List<String> deleted = onlyIn(after, last);
+        if (!deleted.isEmpty()) {
+            // A result may be that of a successor with the same name, which gets no further turn.
+            deleted.stream().filter(name -> !last.groups().containsKey(name)).forEach(this::leaveToTheHosts);
             hasConsumers = true;
             eraseHosts(hosts);
         }
@@ -127,15 +134,10 @@ public final class EraseCommand extends ConnectedCommand {
                 .toList();
     }
 
-    /** After a failure, forgets the results of the groups that are deleted by now. Returns whether there are any. */
-    private boolean leaveDeletedToTheHosts(Hosts hosts, Placement listed) {
-        List<String> deleted = highestExitCode() == ExitCodes.DONE ? List.of() : onlyIn(listed, latestPlacement(hosts));
-        for (String group : deleted) {
-            tell(label(group) + "it was deleted meanwhile, so the hosts erase it");
-            exitCodes.remove(group);
-            failed.remove(group);
-        }
-        return !deleted.isEmpty();
+    private void leaveToTheHosts(String group) {
+        tell(label(group) + "it was deleted meanwhile, so the hosts erase it");
+        exitCodes.remove(group);
+        failed.remove(group);
     }
 
     private void attempt(String group, ToIntFunction<String> work) {
