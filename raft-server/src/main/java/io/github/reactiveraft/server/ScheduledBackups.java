@@ -79,7 +79,7 @@ final class ScheduledBackups {
         BackupSchedule schedule = new BackupSchedule(directory, interval, keepCount, wallMillis, true);
         Disposable report = host.monitor(() -> schedule.problem()
                 .map(text -> text + ". Once the cause is gone, a restart of this member ends this sooner: do that only"
-                        + " while the others are ready"));
+                        + " while 'raft status' lists no other problem"));
         Flux<Path> backups = backups(host, schedule, timers, failure -> {
             failed.increment();
             LOG.atLevel(schedule.problem().isEmpty() ? Level.WARN : Level.DEBUG)

@@ -56,7 +56,7 @@ class BackupAdviceTest {
         assertThat(failingTasks(failing))
                 .singleElement()
                 .asString()
-                .contains("latest backup", "Once the cause is gone, a restart", "while the others are ready");
+                .contains("latest backup", "Once the cause is gone, a restart", "lists no other problem");
         assertThat(count()).isEqualTo(1);
 
         await(() -> others.stream().allMatch(other -> other.host().health().isReady()));
