@@ -65,7 +65,7 @@ class ServiceCostBudgetTest {
         long installed = allocatedBytes();
 
         assertThat(last.json()).isEqualTo("{\"result\":2}");
-        assertThat((executed - start) / ROW_COUNT).as("on the leader").isBetween(1L, 4_560L);
+        assertThat((executed - start) / ROW_COUNT).as("on the leader").isBetween(1L, 5_100L);
         assertThat((installed - executed) / ROW_COUNT).as("on each member").isBetween(1L, 1_520L);
     }
 

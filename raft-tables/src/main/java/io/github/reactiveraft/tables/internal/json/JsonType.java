@@ -97,7 +97,7 @@ public abstract class JsonType {
             out.put(':');
             if (tryPlain(value, out)) {
                 out.close('}');
-                return out.finish();
+                return out.toArray();
             }
         }
         return Json.tagged(name, encodeAny(value, Scope.LENIENT));
@@ -105,7 +105,7 @@ public abstract class JsonType {
 
     final byte @Nullable [] encodePlain(Object value) {
         PlainWriter out = new PlainWriter();
-        return tryPlain(value, out) ? out.finish() : null;
+        return tryPlain(value, out) ? out.toArray() : null;
     }
 
     private boolean tryPlain(Object value, PlainWriter out) {

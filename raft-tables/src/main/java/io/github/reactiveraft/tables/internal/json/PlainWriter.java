@@ -19,23 +19,9 @@ final class PlainWriter {
     private static final int MAX_LONG_CHARS = 20;
     private static final int LONG_TEXT_CHARS = 32;
 
-    private static final int FIRST_BYTES = 128;
-    private static final int MOST_KEPT_BYTES = 4096;
-    private static final byte[] TAKEN = {};
-
-    /** Holds the thread's buffer between two values. An accessor may encode a value too, and then finds it taken. */
-    private static final ThreadLocal<byte[][]> KEPT = ThreadLocal.withInitial(() -> new byte[][] {TAKEN});
-
-    private final byte[][] kept = KEPT.get();
-    private byte[] bytes;
+    private byte[] bytes = new byte[128];
     private int length;
     private int depth;
-
-    /** For one value, which {@link #finish} ends on the same thread. */
-    PlainWriter() {
-        bytes = kept[0].length == 0 ? new byte[FIRST_BYTES] : kept[0];
-        kept[0] = TAKEN;
-    }
 
     /** Begins an object or an array. */
     boolean open(char bracket) {
@@ -102,13 +88,8 @@ final class PlainWriter {
         return count;
     }
 
-    /** Returns the JSON, and leaves the buffer to the thread's next value unless it is large. */
-    byte[] finish() {
-        if (bytes.length > MOST_KEPT_BYTES) {
-            return length == bytes.length ? bytes : Arrays.copyOf(bytes, length);
-        }
-        kept[0] = bytes;
-        return Arrays.copyOf(bytes, length);
+    byte[] toArray() {
+        return length == bytes.length ? bytes : Arrays.copyOf(bytes, length);
     }
 
     private void reserve(int count) {
