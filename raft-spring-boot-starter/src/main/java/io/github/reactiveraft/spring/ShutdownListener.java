@@ -13,22 +13,27 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.SmartLifecycle;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.core.Ordered;
 import reactor.core.publisher.Mono;
 
-/** What happens when the shutdown begins, before the web server and the executors wait for their work. */
-final class ShutdownListener implements ApplicationListener<ContextClosedEvent>, Ordered {
+/** What happens when the shutdown begins, and what happens once the web server has finished its requests. */
+final class ShutdownListener implements ApplicationListener<ContextClosedEvent>, Ordered, SmartLifecycle {
 
     private static final Logger LOG = LoggerFactory.getLogger(ShutdownListener.class);
 
-    private static final Duration DEFAULT_GRACE = Duration.ofSeconds(5);
+    /** For running effects. It is short, because no other effect of their consumer begins meanwhile. */
+    private static final Duration GRACE = Duration.ofSeconds(5);
+
+    /** After both phases of the web server, whose requests may wait for effects, and before that of the executors. */
+    private static final int PHASE = DEFAULT_PHASE - 4096;
 
     private final ConfigurableApplicationContext context;
     private final WatchShutdown watches;
+    private volatile boolean hasWorkersToStop;
 
     ShutdownListener(ConfigurableApplicationContext context, WatchShutdown watches) {
         this.context = context;
@@ -46,33 +51,44 @@ final class ShutdownListener implements ApplicationListener<ContextClosedEvent>,
         if (!context.equals(event.getApplicationContext())) {
             return;
         }
+        watches.end();
         if (context.getBeanFactory().containsSingleton(RaftAutoConfiguration.CLIENT)) {
             Member.of(context)
                     .ifPresent(member -> member.host().replicas().subscribe(replica -> handOver(replica.node())));
         }
         // A test slice does not wait for its workers, because its virtual time would not pass during the wait.
-        if (!context.containsBean(ClientRegistrar.TIMERS)) {
-            stopWorkers();
-        }
-        watches.end();
+        hasWorkersToStop = !context.containsBean(ClientRegistrar.TIMERS);
     }
 
-    /** Stops the workers of durable consumers and waits, before other listeners and beans close what effects use. */
-    private void stopWorkers() {
-        Duration grace = Binder.get(context.getEnvironment())
-                .bind("spring.lifecycle.timeout-per-shutdown-phase", Duration.class)
-                .orElse(DEFAULT_GRACE);
+    @Override
+    public int getPhase() {
+        return PHASE;
+    }
+
+    @Override
+    public void start() {}
+
+    /** True only during the shutdown: a context that is paused or stopped may go on, but a stopped worker does not. */
+    @Override
+    public boolean isRunning() {
+        return hasWorkersToStop;
+    }
+
+    /** Stops the workers of durable consumers and waits, before Spring closes the beans that effects use. */
+    @Override
+    public void stop() {
+        hasWorkersToStop = false;
         List<Mono<Void>> stops = new ArrayList<>();
-        watches.workers().forEach(worker -> stops.add(worker.stop(grace)));
+        watches.workers().forEach(worker -> stops.add(worker.stop(GRACE)));
         for (String name : context.getBeanNamesForType(ServiceClient.class, false, false)) {
             if (context.getBeanFactory().getSingleton(name) instanceof ServiceClient client) {
                 // A mock returns null.
-                Optional.ofNullable(client.stopWorkers(grace)).ifPresent(stops::add);
+                Optional.ofNullable(client.stopWorkers(GRACE)).ifPresent(stops::add);
             }
         }
         try {
             // Waits in real time, as a client's timeout may be virtual. Reactor refuses block() on some threads.
-            Mono.when(stops).toFuture().get(grace.plus(CloseHooks.LIMIT).toMillis(), TimeUnit.MILLISECONDS);
+            Mono.when(stops).toFuture().get(GRACE.plus(CloseHooks.LIMIT).toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | TimeoutException failure) {

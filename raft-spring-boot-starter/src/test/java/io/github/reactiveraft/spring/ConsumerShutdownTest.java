@@ -17,6 +17,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.context.event.EventListener;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RestController;
 import reactor.core.Disposable;
 import reactor.core.publisher.Mono;
 
@@ -55,6 +59,75 @@ class ConsumerShutdownTest extends ApplicationFixture {
                             delivery -> Mono.delay(Duration.ofSeconds(2)).doFirst(begun::countDown))
                     .subscribe();
         }
+    }
+
+    /** Its request answers when an effect has run for an event that it emits after the shutdown has begun. */
+    @RestController
+    static class Checkout {
+
+        final CompletableFuture<Boolean> arrived = new CompletableFuture<>();
+        private final CompletableFuture<ContextClosedEvent> closing = new CompletableFuture<>();
+        private final CompletableFuture<String> sent = new CompletableFuture<>();
+        private final ServiceClient client;
+
+        Checkout(ServiceClient client) {
+            this.client = client.detached();
+            client.consume(MAILER, delivery -> Mono.just(sent.complete("sent"))).subscribe();
+        }
+
+        @EventListener
+        void on(ContextClosedEvent event) {
+            closing.complete(event);
+        }
+
+        @PostMapping("/checkout")
+        Mono<String> checkout() {
+            arrived.complete(true);
+            return Mono.fromFuture(closing).then(client.submit(new Send())).then(Mono.fromFuture(sent));
+        }
+    }
+
+    @Test
+    void workersGoOnUntilTheWebServerHasFinishedItsRequests() {
+        var application = start(node(1, 1) + " raft.warm-up=false", Everything.class, Mail.class, Checkout.class);
+        Mono<String> response = http(application, "POST", "/checkout");
+        assertThat(application.getBean(Checkout.class).arrived).succeedsWithin(LIMIT);
+
+        application.close();
+
+        assertThat(response.block(LIMIT)).isEqualTo("200 sent");
+    }
+
+    @Test
+    void timeoutOfThePhasesDoesNotLengthenTheWaitForAnEffect() {
+        var application = start(
+                node(1, 1) + " raft.warm-up=false spring.lifecycle.timeout-per-shutdown-phase=90s",
+                Least.class,
+                Mail.class);
+        ServiceClient client = application.getBean(ServiceClient.class);
+        CompletableFuture<Boolean> begun = new CompletableFuture<>();
+        client.consume(MAILER, delivery -> Mono.never().doFirst(() -> begun.complete(true)))
+                .subscribe();
+        client.submit(new Send()).block(LIMIT);
+        assertThat(begun).succeedsWithin(LIMIT);
+
+        assertThat(CompletableFuture.runAsync(application::close)).succeedsWithin(LIMIT);
+    }
+
+    @Test
+    void workerOutlastsAStopOfTheContextAndStillStopsInOrderAtItsClose() throws InterruptedException {
+        String properties = node(1, 1) + " raft.warm-up=false";
+        ConfigurableApplicationContext first = start(properties, Least.class, Mail.class, Worker.class);
+        first.stop();
+        first.getBean(ServiceClient.class).submit(new Send()).block(LIMIT);
+        assertThat(first.getBean(Worker.class).begun.await(LIMIT.toSeconds(), TimeUnit.SECONDS))
+                .isTrue();
+
+        first.close();
+
+        ServiceClient restarted = start(properties, Least.class, Mail.class).getBean(ServiceClient.class);
+        assertThat(restarted.read(new BuiltIn.GetBacklog("mailer")).block(LIMIT))
+                .matches(backlog -> backlog.waiting() == 0);
     }
 
     @Test
