@@ -46,6 +46,8 @@ final class EffectThreads {
 
         EffectThread(Runnable task) {
             super(null, task, "raft-effects", 0, false);
+            // From Java 19 on, a thread that inherits no thread-locals does not inherit the class loader either.
+            setContextClassLoader(currentThread().getContextClassLoader());
             setDaemon(true);
         }
     }
