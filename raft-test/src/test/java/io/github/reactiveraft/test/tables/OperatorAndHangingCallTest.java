@@ -94,17 +94,31 @@ class OperatorAndHangingCallTest {
     }
 
     @Test
-    void workerKeepsTheLeaseThroughASecondDiscardAndWithoutEvents() {
+    void eventThatOnlyWaitsForTheCallIsListedButNotDiscarded() {
         discard(FIRST);
         site.advance(75_000);
         assertThat(site.failed()).singleElement().asString().contains("has not begun", "key \"ann\"");
-        discard("event/payments@2");
+
+        site.discardAllFailed();
+        site.advance(70_000);
+
+        assertThat(paid).containsExactly(1, 2);
+        assertThat(site.failed()).isEmpty();
+    }
+
+    @Test
+    void workerKeepsTheLeaseThroughARetryAfterTheDiscard() {
+        discard(FIRST);
+        site.advance(75_000);
+        site.cluster
+                .drive(site.shop.submit(new BuiltIn.RetryFailed("event/payments@2", false)))
+                .block();
         assertPaidSoon(3);
 
         site.orderFor("ann");
         assertPaidSoon(3, 5);
         site.advance(40_000);
-        assertThat(paid).containsExactly(3, 5, 1, 4);
+        assertThat(paid).containsExactly(3, 5, 1, 2, 4);
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.github.reactiveraft.test.tables;
 
 import io.github.reactiveraft.tables.Command;
 import io.github.reactiveraft.tables.DurableConsumer;
+import io.github.reactiveraft.tables.Refusal;
 import io.github.reactiveraft.tables.Service;
 import io.github.reactiveraft.tables.ServiceClient;
 import io.github.reactiveraft.tables.ServiceMessage;
@@ -81,6 +82,14 @@ final class Payouts {
 
     void advance(long millis) {
         cluster.advance(Duration.ofMillis(millis));
+    }
+
+    /** Does what {@code raft failed --discard --prefix event/} does. */
+    void discardAllFailed() {
+        for (BuiltIn.Failed work : failed()) {
+            cluster.drive(shop.submit(new BuiltIn.DiscardFailed(work.id())).onErrorComplete(Refusal.class))
+                    .block();
+        }
     }
 
     List<BuiltIn.Failed> failed() {

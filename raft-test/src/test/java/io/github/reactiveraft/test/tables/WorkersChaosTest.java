@@ -14,8 +14,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -40,6 +43,91 @@ class WorkersChaosTest {
         nothingIsRepeatedAndNobodyElseWaits(clusters);
     }
 
+    /** The first process cannot reach the bank, and its calls fail after any time. Orders keep coming. */
+    @Seeds(2)
+    void brokenProcessGivesWay(RaftClusters clusters) {
+        RandomGenerator random = new SplittableRandom(clusters.seed());
+        Payouts site = siteOn(clusters);
+        int timeoutMillis = random.nextInt(100, 25_000);
+        Set<Integer> paid = new TreeSet<>();
+        site.orderFor("first");
+        site.client("broken")
+                .consume(
+                        PAYMENTS,
+                        256,
+                        delivery -> site.after(timeoutMillis + random.nextInt(timeoutMillis / 10))
+                                .then(Mono.error(new IllegalStateException("The bank does not answer"))))
+                .subscribe();
+        site.advance(1_000);
+        site.client("healthy")
+                .consume(
+                        PAYMENTS,
+                        256,
+                        delivery -> Mono.just(paid.add(delivery.event().number())))
+                .subscribe();
+
+        for (long end = site.millis() + 45_000 + 7L * timeoutMillis; site.millis() < end && paid.isEmpty(); ) {
+            site.orderFor("c" + site.orderCount());
+            site.advance(random.nextInt(1_000, 3_000));
+        }
+
+        // The broken process may win a later lease, so only the orders up to the handover are certain.
+        assertThat(paid).contains(1);
+    }
+
+    /** Some cards are blocked, a call may hang, guests are barriers, and an operator discards whatever is listed. */
+    @Seeds(2)
+    void operatorDiscardsNoHealthyEvent(RaftClusters clusters) {
+        RandomGenerator random = new SplittableRandom(clusters.seed());
+        Payouts site = siteOn(clusters);
+        Set<Integer> unpaid = new TreeSet<>();
+        int hanging = random.nextInt(1, 20);
+        site.client("w")
+                .consume(
+                        PAYMENTS.emptyKeyIsBarrier(),
+                        8,
+                        delivery -> DurableConsumer.blocking(() -> {
+                            Charge charge = delivery.event();
+                            if (charge.customer().equals(Optional.of("blocked"))) {
+                                throw new IllegalStateException("The card is blocked");
+                            }
+                            site.cluster.spend(
+                                    Duration.ofMillis(charge.number() == hanging ? 200_000 : random.nextInt(300)));
+                            return unpaid.remove(charge.number());
+                        }))
+                .subscribe();
+
+        for (int n = 1; n <= 12; n++) {
+            String customer = List.of("blocked", "", "ann", "bob").get(random.nextInt(4));
+            if (!customer.equals("blocked")) {
+                unpaid.add(n);
+            }
+            site.orderFor(customer);
+        }
+        for (int round = 0; round < 25 && !unpaid.isEmpty(); round++) {
+            site.advance(random.nextInt(25_000, 80_000));
+            site.discardAllFailed();
+        }
+
+        assertThat(unpaid).isEmpty();
+    }
+
+    @Tag("sweep")
+    @Seeds(50)
+    void brokenProcessGivesWayWithManySeeds(RaftClusters clusters) {
+        brokenProcessGivesWay(clusters);
+    }
+
+    @Tag("sweep")
+    @Seeds(50)
+    void operatorDiscardsNoHealthyEventWithManySeeds(RaftClusters clusters) {
+        operatorDiscardsNoHealthyEvent(clusters);
+    }
+
+    private static Payouts siteOn(RaftClusters clusters) {
+        return new Payouts(service -> clusters.simulated(service::machine, spec -> spec.codeTimes(CodeTimes.none())));
+    }
+
     private static final class Run {
 
         private static final int HANG_MILLIS = 45_000;
@@ -56,8 +144,7 @@ class WorkersChaosTest {
 
         Run(RaftClusters clusters) {
             random = new SplittableRandom(clusters.seed());
-            site = new Payouts(
-                    service -> clusters.simulated(service::machine, spec -> spec.codeTimes(CodeTimes.none())));
+            site = siteOn(clusters);
             concurrency = random.nextInt(48, 128);
         }
 

@@ -234,6 +234,24 @@ class WorkersTest {
     }
 
     @Test
+    void workerKeepsTheLeaseWithoutEventsWhileTheCallForADiscardedOneHangs() {
+        site.orderFor("ann");
+        work("w1", delivery -> hangOnce(delivery, 150));
+        site.advance(62_000);
+        work("w2", delivery -> hangOnce(delivery, 0));
+        site.discardAllFailed();
+        site.orderFor("bob");
+        site.advance(30_000);
+
+        site.orderFor("ann", "eve");
+        site.advance(15_000);
+        assertThat(paid).containsExactly(2, 4);
+        site.advance(50_000);
+
+        assertThat(paid).containsExactly(2, 4, 1, 3);
+    }
+
+    @Test
     void slowAnswerCancelsNothing() {
         site.orderFor("ann");
         work("w1", delivery -> pay(delivery, 12_000));
@@ -345,19 +363,37 @@ class WorkersTest {
     }
 
     @Test
-    void barrierIsNamedOnceItHoldsUpOthers() {
-        site.orderFor("blocked", "");
+    void barrierIsNamedByTheFailingEventAndSurvivesWhenThatIsDiscarded() {
+        site.orderFor("blocked", "", "ann");
         site.shop
                 .consume(PAYMENTS.emptyKeyIsBarrier(), 8, this::payUnlessBlocked)
                 .subscribe();
-        site.advance(12_000);
-        assertThat(site.failed()).map(BuiltIn.Failed::id).containsExactly("event/payments@1");
-
-        site.orderFor("ann");
-        site.advance(12_000);
-
+        site.advance(20_000);
         assertThat(paid).isEmpty();
-        assertThat(site.failed()).last().asString().contains("event/payments@2", "barrier");
+        assertThat(site.failed())
+                .singleElement()
+                .asString()
+                .contains("event/payments@1", "event 2 is a barrier", "The card is blocked");
+
+        site.discardAllFailed();
+        site.advance(15_000);
+
+        assertThat(paid).containsExactly(2, 3);
+    }
+
+    @Test
+    void workerWhoseCallsAllTimeOutLetsAnotherOneTryWhileOrdersArrive() {
+        site.orderFor("ann");
+        work("w1", delivery -> site.after(10_000).then(Mono.error(new IllegalStateException("timed out"))));
+        site.advance(1_000);
+        work("w2", delivery -> pay(delivery, 0));
+
+        for (int order = 0; order < 25 && paid.isEmpty(); order++) {
+            site.orderFor("c" + order);
+            site.advance(3_000);
+        }
+
+        assertThat(paid).contains(1);
     }
 
     @Test

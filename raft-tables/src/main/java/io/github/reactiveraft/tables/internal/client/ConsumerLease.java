@@ -33,6 +33,10 @@ final class ConsumerLease {
     private static final int REPORTED_EFFECTS = 10;
 
     final long number;
+
+    /** The number of the next event if that waits for all earlier ones, as it is a barrier or follows one; else 0. */
+    volatile long heldUpEvent;
+
     private final ConsumerWorker<?> worker;
     private final Scheduler timers;
     private final Set<EffectAttempt> running = new LinkedHashSet<>();
@@ -161,6 +165,7 @@ final class ConsumerLease {
     }
 
     private synchronized boolean enter(EffectAttempt attempt) {
+        attempt.begunAt = now();
         return mayBegin(attempt) && running.add(attempt) && worker.unreturned.add(attempt.context.id());
     }
 
@@ -211,6 +216,12 @@ final class ConsumerLease {
 
     synchronized boolean hasInheritedCalls() {
         return !inherited.isEmpty();
+    }
+
+    /** Whether an attempt has been running for longer than both the {@link #GRACE} and so many nanoseconds. */
+    synchronized boolean hasAttemptOlderThan(long nanos) {
+        long since = now() - Math.max(nanos, GRACE.toNanos());
+        return running.stream().anyMatch(attempt -> attempt.begunAt - since < 0);
     }
 
     /** Sets whether attempts have to wait, and returns whether none is running. */

@@ -55,8 +55,6 @@ public final class ConsumerWorker<E> implements Supplier<Mono<Void>> {
     /** An effect that takes longer is listed as failed work, but goes on. */
     private static final Duration SLOW_EFFECT = Duration.ofMinutes(1);
 
-    static final String BARRIER_CAUSE = BuiltIn.Failed.HOLDS_UP
-            + "All later events wait, because its empty ordering key is a barrier: see emptyKeyIsOrdinary()";
     private static final String HANDOVER_CAUSE =
             BuiltIn.Failed.HOLDS_UP_HANDOVER + " of its consumer waits until this effect returns, or its process ends";
     private static final Duration LONGEST_GRACE = Duration.ofDays(365);
@@ -369,12 +367,23 @@ public final class ConsumerWorker<E> implements Supplier<Mono<Void>> {
     }
 
     private String whySlow(ConsumerLease lease, Task<E> task) {
-        if (Objects.equals(task.key(), EventQueues.ANY_KEY)) {
-            return BARRIER_CAUSE;
-        }
-        return lease.hasInheritedCalls() && !unreturned.contains(task.delivery().id())
-                ? "The effect has not begun, because the call for a discarded event has not returned"
-                : "The effect has not ended within " + SLOW_EFFECT.toSeconds() + " s";
+        return unreturned.contains(task.delivery().id())
+                ? barrierNote(lease, task.event(), task.key()) + "The effect has not ended within "
+                        + SLOW_EFFECT.toSeconds() + " s"
+                : BuiltIn.Failed.WAITS + "The effect has not begun, because an earlier call has not returned";
+    }
+
+    /**
+     * Names the barrier through which a failing or slow event holds up all later ones; empty without one. A barrier
+     * that only waits is not listed itself, because operators discard what is listed.
+     */
+    static String barrierNote(ConsumerLease lease, BuiltIn.Waiting event, @Nullable Object key) {
+        long heldUp = lease.heldUpEvent;
+        return heldUp == 0
+                ? ""
+                : BuiltIn.Failed.HOLDS_UP + "All later events wait, because the empty ordering key of event "
+                        + (EventQueues.ANY_KEY.equals(key) ? event.number() : heldUp)
+                        + " is a barrier: see emptyKeyIsOrdinary(). ";
     }
 
     /** Lists an effect that is still running, with what an operator needs to find its call. */

@@ -28,10 +28,14 @@ public final class EffectAttempt {
     private final BlockingCalls blockingCalls;
     private final Sinks.Empty<Void> cancelled = Sinks.empty();
 
-    /** The blocking calls that this attempt has scheduled, for as long as none of its calls has started. */
+    /** The blocking calls with which the effect has opened, for as long as it is not known to have got further. */
     private final List<EffectThreads.Call> unstarted = new ArrayList<>(0);
 
-    private boolean hasStartedCall;
+    private boolean isOpening = true;
+
+    /** When its lease let it begin, in nanoseconds. */
+    volatile long begunAt;
+
     private volatile boolean isOver;
 
     /** @param key the ordering key of its event */
@@ -66,7 +70,9 @@ public final class EffectAttempt {
                         cancelled.asMono().thenReturn(false),
                         effect.contextWrite(
                                         outer -> blockingCalls.enclose(outer).put(EffectAttempt.class, this))
-                                .thenReturn(true))
+                                .thenReturn(true),
+                        // This is subscribed to last, when the effect has begun to wait for something.
+                        Mono.<Boolean>never().doFirst(this::onOpened))
                 // Without hide(), Reactor would throw an error that it considers fatal.
                 .onErrorResume(failure ->
                         callsReturned.then(Mono.<Boolean>error(failure).hide()))
@@ -74,11 +80,15 @@ public final class EffectAttempt {
                 .doOnTerminate(() -> calls.runningEffects.remove(context));
     }
 
+    private synchronized void onOpened() {
+        isOpening = false;
+    }
+
     private synchronized void onCallStarts() {
         if (isOver) {
             throw new IllegalStateException("The effect has ended, so its blocking call does not start");
         }
-        hasStartedCall = true;
+        isOpening = false;
         unstarted.clear();
     }
 
@@ -98,8 +108,9 @@ public final class EffectAttempt {
     }
 
     /**
-     * Cancels the attempt if its first blocking call is still waiting for a thread. The effect gets no error, because
-     * it might catch that and take it for a reason to undo something.
+     * Cancels the attempt if it has opened with a blocking call that is still waiting for a thread. A call that follows
+     * another wait is kept, because that may have been a payment. The effect gets no error, because it might catch that
+     * and take it for a reason to undo something.
      */
     void withdrawUnlessBegun() {
         boolean isWithdrawn;
@@ -113,8 +124,10 @@ public final class EffectAttempt {
 
     private synchronized Disposable startCall(Runnable task) {
         EffectThreads.Call call = calls.runningEffects.threads.start(Schedulers.onSchedule(task), calls.timers);
-        if (!hasStartedCall) {
+        if (isOpening) {
             unstarted.add(call);
+        } else {
+            unstarted.clear();
         }
         return call;
     }

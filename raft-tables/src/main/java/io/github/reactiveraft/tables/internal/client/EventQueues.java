@@ -94,13 +94,6 @@ final class EventQueues {
         return queues.isEmpty() || queues.containsKey(ANY_KEY) == orderingKey.equals(ANY_KEY);
     }
 
-    /** The first event with {@link #ANY_KEY}, if it is in memory. */
-    synchronized Optional<BuiltIn.Waiting> barrier() {
-        return Optional.ofNullable(queues.get(ANY_KEY))
-                .map(queue -> queue.entries.peek())
-                .map(entry -> entry.event);
-    }
-
     /** Returns the event if it may run at once. */
     synchronized Optional<Entry> add(BuiltIn.Waiting event, Object orderingKey) {
         Queue queue = queues.computeIfAbsent(orderingKey, Queue::new);

@@ -21,6 +21,8 @@ final class FailureTimeout {
     /** Until when a worker that is giving up waits for the attempts that still run. */
     private long givesUpAt;
 
+    private long longestAttempt;
+
     FailureTimeout(long now) {
         progressAt = now;
     }
@@ -46,12 +48,18 @@ final class FailureTimeout {
         if (!isGivingUp && now - progressAt >= longest && queues.hasTriedAll(now - margin)) {
             isGivingUp = true;
             givesUpAt = now + margin;
+            longestAttempt = margin;
         }
     }
 
     /** Whether the worker is about to give up. It then repeats no attempt, so that it need not cancel any. */
     synchronized boolean isGivingUp() {
         return isGivingUp;
+    }
+
+    /** How long an attempt may run without counting as hanging: a little longer than it took one to fail. */
+    synchronized long longestAttempt() {
+        return longestAttempt;
     }
 
     synchronized boolean hasGivenUp(long now, EventQueues queues) {

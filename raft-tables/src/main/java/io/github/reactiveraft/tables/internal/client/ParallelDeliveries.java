@@ -56,18 +56,11 @@ final class ParallelDeliveries<E> {
     // Only the third stream uses these.
     private long lastNumber;
     private long settledAt;
-    private long workedAt;
-    private long barrierAt;
-    private long listedBarrier;
     private boolean mayHaveMore = true;
-    private boolean awaitsAllEvents;
     private int pageEvents = ConsumerWorker.PAGE_EVENTS;
 
     /** Why an event has no ordering key. No later one may begin, because it might have the same. */
     private volatile @Nullable Throwable withoutKey;
-
-    /** An event with an empty key for which later ones are known to wait. */
-    private volatile BuiltIn.@Nullable Waiting barrier;
 
     /** A lower bound for the number of the oldest unfinished event. */
     private volatile long oldest;
@@ -86,7 +79,6 @@ final class ParallelDeliveries<E> {
         this.queues = new EventQueues(passesWindow, Tuning.of(timers));
         this.fetcher = new EventFetcher(worker, lease, passesWindow);
         this.settledAt = timers.now(TimeUnit.NANOSECONDS);
-        this.barrierAt = settledAt;
         this.failureTimeout = new FailureTimeout(settledAt);
     }
 
@@ -173,7 +165,7 @@ final class ParallelDeliveries<E> {
                 && (queues.failingCount() <= REPORTED_KEYS
                         || Math.floorMod(StoredRow.mix(entry.event.number()), queues.failingCount() / REPORTED_KEYS + 1)
                                 == 0);
-        String cause = (entry.event.equals(barrier) ? ConsumerWorker.BARRIER_CAUSE + ". " : "") + failure;
+        String cause = ConsumerWorker.barrierNote(lease, entry.event, entry.key()) + failure;
         return (isReported ? worker.tell(lease, entry.event, cause) : Mono.<Void>empty())
                 .then(Mono.delay(Duration.ofMillis(millis), timers))
                 .thenReturn(entry);
@@ -194,14 +186,12 @@ final class ParallelDeliveries<E> {
             return (!mayHaveMore || withoutKey != null) && !lease.hasInheritedCalls();
         }
         long now = timers.now(TimeUnit.NANOSECONDS);
-        boolean hasGivenUp = failureTimeout.hasGivenUp(now, queues);
-        boolean isIdle = lease.holdBack(hasGivenUp);
-        if (!hasGivenUp) {
-            workedAt = now;
-        } else if (!isIdle && now - workedAt >= ConsumerLease.GRACE.toNanos()) {
+        if (failureTimeout.isGivingUp() && lease.hasAttemptOlderThan(failureTimeout.longestAttempt())) {
             // Stop giving up: a call that hangs would hold up the handover, and with it all keys.
             failureTimeout.onSuccess(now);
         }
+        boolean hasGivenUp = failureTimeout.hasGivenUp(now, queues);
+        boolean isIdle = lease.holdBack(hasGivenUp);
         return hasGivenUp && isIdle;
     }
 
@@ -215,35 +205,15 @@ final class ParallelDeliveries<E> {
         return Mono.delay(Calls.PAUSE, timers).thenReturn(true);
     }
 
-    /**
-     * Lists a barrier as failed work if later events have waited for it for some time. If none is known to wait, it
-     * lets the worker fetch again, to find out.
-     */
-    private void watchBarrier(long now) {
-        if (!awaitsAllEvents) {
-            barrier = null;
-            barrierAt = now;
-        } else if (now - barrierAt >= REPORT_AFTER.toNanos()) {
-            barrierAt = now;
-            BuiltIn.Waiting known = barrier == null ? null : queues.barrier().orElse(barrier);
-            awaitsAllEvents = known != null;
-            if (known != null && known.number() != listedBarrier) {
-                barrier = known;
-                listedBarrier = known.number();
-                worker.tell(lease, known, ConsumerWorker.BARRIER_CAUSE, BuiltIn.LEASE)
-                        .subscribe();
-            }
-        }
-    }
-
     /** False if the lease is lost. */
     private Mono<Boolean> settleIfDue() {
         List<Long> done = nextDone();
         long now = timers.now(TimeUnit.NANOSECONDS);
-        awaitsAllEvents &= !queues.isEmpty();
-        watchBarrier(now);
+        if (queues.isEmpty()) {
+            lease.heldUpEvent = 0;
+        }
         boolean wantsMore = withoutKey == null
-                && !awaitsAllEvents
+                && lease.heldUpEvent == 0
                 && queues.hasRoom()
                 && queues.workingCount() < parallelism.concurrency() + pageEvents;
         List<Long> again = queues.toFetchAgain(worker.maxPageEvents);
@@ -279,10 +249,8 @@ final class ParallelDeliveries<E> {
             Optional<Entry> first;
             try {
                 Object key = orderingKeys.apply(event);
-                awaitsAllEvents = !queues.canAdd(key);
-                if (awaitsAllEvents) {
-                    boolean isLast = event.equals(events.get(events.size() - 1));
-                    barrier = queues.barrier().orElse(isLast ? null : event);
+                if (!queues.canAdd(key)) {
+                    lease.heldUpEvent = event.number();
                     break;
                 }
                 first = queues.add(event, key);

@@ -80,6 +80,10 @@ record FailedWork(Draft draft, Timers timers, Migrations migrations) {
             return NOT_FOUND;
         }
         if (id.startsWith(EVENT)) {
+            if (failed.cause().startsWith(BuiltIn.Failed.WAITS)) {
+                return Outcomes.refused(new Refusal("This event has not failed, so it is kept. It runs when the earlier"
+                        + " call has returned, or when you restart the process that 'raft failed' names"));
+            }
             String consumer = consumerOf(id);
             Definition.Outbox outbox = draft.state.definition().outboxes().get(consumer);
             if (outbox != null) {

@@ -174,6 +174,9 @@ public final class BuiltIn {
         /** The beginning of the cause if an effect holds up the handover of its consumer. */
         public static final String HOLDS_UP_HANDOVER = HOLDS_UP + "The handover";
 
+        /** A worker begins the cause with this tag if an event only waits for another call. It cannot be discarded. */
+        public static final String WAITS = "[waits] ";
+
         private static final int CAUSE_LENGTH = 300;
 
         /** Whether a cause has the mark {@link #HOLDS_UP}. */

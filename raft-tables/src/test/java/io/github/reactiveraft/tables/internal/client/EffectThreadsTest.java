@@ -97,6 +97,41 @@ class EffectThreadsTest {
     }
 
     @Test
+    void effectThatHasWaitedForSomethingElseStillGetsItsThreadAfterAStop() throws InterruptedException {
+        DurableConsumer.limitBlockingThreads(2);
+        consume(5, delivery -> Mono.delay(Duration.ofMillis(1), time).then(call()));
+        time.advanceTimeBy(Duration.ofMillis(1));
+        begun.acquire(2);
+
+        assertThat(stopAndAnswer().done()).hasSize(5);
+    }
+
+    /** Threads are used again, so there are more calls than any other test leaves idle threads. */
+    @Test
+    void newThreadHasTheClassLoaderOfTheApplication() throws InterruptedException {
+        List<ClassLoader> seen = new CopyOnWriteArrayList<>();
+        ClassLoader former = Thread.currentThread().getContextClassLoader();
+        ClassLoader application = new ClassLoader(former) {};
+        Thread.currentThread().setContextClassLoader(application);
+        try {
+            consume(
+                    400,
+                    delivery -> DurableConsumer.blocking(() -> {
+                        seen.add(Thread.currentThread().getContextClassLoader());
+                        begun.release();
+                        answer.await();
+                        return true;
+                    }));
+        } finally {
+            Thread.currentThread().setContextClassLoader(former);
+        }
+        begun.acquire(400);
+        stopAndAnswer();
+
+        assertThat(seen).contains(application);
+    }
+
+    @Test
     void commandsOutsideTheChainStillBelongToTheEffect() throws Exception {
         List<Boolean> owned = new CopyOnWriteArrayList<>();
         Callable<Boolean> ask = () -> owned.add(RunningEffects.ownsCommand(Context.empty(), Optional.empty()));

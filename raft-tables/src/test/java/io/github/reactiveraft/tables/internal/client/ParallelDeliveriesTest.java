@@ -21,6 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import reactor.core.Disposable;
 import reactor.core.Disposables;
@@ -127,28 +128,24 @@ class ParallelDeliveriesTest {
         assertThat(begun).containsExactly(1L, 2L);
     }
 
-    @Test
-    void hangingBarrierIsListedOnceAndThenWithItsCall() {
+    @ParameterizedTest
+    @CsvSource({"0, 1, 1, the empty key", "1, 0, 2, the key"})
+    void onlyTheHangingEventIsListedAndItNamesTheBarrier(int first, int second, int barrier, String key) {
         // The name of the host is looked up once, on another thread.
         EffectThreads.processOf(time).block();
-        consume(List.of(event(1, 0), event(2, 1)), Mono.never());
+        consume(List.of(event(1, first), event(2, second), event(3, 2)), Mono.never());
 
-        time.advanceTimeBy(Duration.ofMinutes(1));
-
-        assertThat(begun).containsExactly(1L);
-        assertThat(causes()).hasSize(2).startsWith(ConsumerWorker.BARRIER_CAUSE);
-        assertThat(causes().get(1)).startsWith(ConsumerWorker.BARRIER_CAUSE + ". The call for the empty key");
-    }
-
-    @Test
-    void barrierIsNotListedWhileNoEventWaitsBehindIt() {
-        group.inTurn(BuiltIn.GetWaiting.class, page(List.of(event(2, 0)), false));
-        consume(List.of(event(1, 1), event(2, 0)), Mono.never());
-
-        time.advanceTimeBy(Duration.ofSeconds(12));
-
-        assertThat(begun).containsExactly(1L);
+        time.advanceTimeBy(Duration.ofSeconds(59));
         assertThat(causes()).isEmpty();
+        time.advanceTimeBy(Duration.ofSeconds(1));
+
+        assertThat(begun).containsExactly(1L);
+        assertThat(group.received(BuiltIn.Report.class))
+                .map(BuiltIn.Report::number)
+                .containsExactly(1L);
+        assertThat(causes().get(0))
+                .startsWith(BuiltIn.Failed.HOLDS_UP)
+                .contains("event " + barrier + " is a barrier", "The call for " + key);
     }
 
     @Test
@@ -160,7 +157,11 @@ class ParallelDeliveriesTest {
 
         time.advanceTimeBy(Duration.ofSeconds(6));
 
-        assertThat(causes()).endsWith(ConsumerWorker.BARRIER_CAUSE + ". " + outage);
+        assertThat(causes())
+                .singleElement()
+                .asString()
+                .contains("event 1 is a barrier")
+                .endsWith(". " + outage);
     }
 
     @Test
