@@ -102,10 +102,10 @@ class RetriedBackupTest {
                 .onErrorComplete(IllegalStateException.class)
                 .blockLast(LIMIT);
 
-        assertThat(pauseSeconds).containsExactly(0L, 1200L, 1200L, 1200L, 1200L);
+        assertThat(pauseSeconds).containsExactly(0L, 1200L, 1200L, 840L, 1200L);
         assertThat(failures).map(Throwable::getMessage).allMatch(text -> text.endsWith("It lacks b"));
         assertThat(directory.toFile().list())
-                .containsExactlyInAnyOrder("20260301T000000.000Z.incomplete", "20260301T010600.000Z.incomplete");
+                .containsExactlyInAnyOrder("20260301T000000.000Z.incomplete", "20260301T010000.000Z.incomplete");
     }
 
     @Test

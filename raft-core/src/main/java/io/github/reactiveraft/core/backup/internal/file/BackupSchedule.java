@@ -134,11 +134,13 @@ public final class BackupSchedule {
             Consumer<Throwable> onFailure) {
         Flux<T> oneWithPause = Flux.defer(() -> {
             Instant start = now();
+            boolean isRetry = isEarlyRetry(start);
             AtomicReference<Duration> next = new AtomicReference<>(interval);
             return attempt.doOnNext(saved -> problem = Optional.empty())
                     .onErrorResume(
                             BackupSchedule::mayPass,
                             failure -> pauseAfterFailure(start)
+                                    .map(time -> isRetry ? untilRegularAttempt(time) : time)
                                     .doOnNext(time -> {
                                         next.set(time);
                                         onFailure.accept(failure);
@@ -171,6 +173,12 @@ public final class BackupSchedule {
                 ? files.call(disk -> directory.hasGrownSince(start) ? interval : soon)
                         .onErrorReturn(soon)
                 : Mono.just(interval);
+    }
+
+    /** Shortens a pause, so that a retry whose files were discarded does not delay the next backup that is kept. */
+    private Duration untilRegularAttempt(Duration pause) {
+        Duration left = Duration.between(now(), lastIncomplete.plus(interval));
+        return left.isNegative() ? Duration.ZERO : Collections.min(List.of(pause, left));
     }
 
     /** Only one incomplete backup of each interval stays, or else the retries would push out the older ones. */
