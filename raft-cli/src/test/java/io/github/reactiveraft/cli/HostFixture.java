@@ -1,5 +1,6 @@
 package io.github.reactiveraft.cli;
 
+import io.github.reactiveraft.api.RaftLimits;
 import io.github.reactiveraft.api.RaftSettings;
 import io.github.reactiveraft.api.host.Placement;
 import io.github.reactiveraft.api.host.RaftHost;
@@ -41,6 +42,7 @@ abstract class HostFixture {
 
     final Semaphore hanging = new Semaphore(0);
     int maxFeatureLevel = Integer.MAX_VALUE;
+    RaftLimits limits = RaftLimits.defaults();
     Duration electionTimeout = Duration.ofMillis(200);
     final Service greeter = Service.named("greeter")
             .handlerTimeout(Duration.ofMillis(200))
@@ -99,6 +101,7 @@ abstract class HostFixture {
                         RaftSettings.of(spec -> (host <= initialCount ? spec.members(initial) : spec.joining())
                                 .cluster("shop")
                                 .node("h" + host)
+                                .limits(limits)
                                 .timing(Duration.ofMillis(40), electionTimeout, electionTimeout.plusMillis(200)))))
                 .kind("echo", group -> new Echo())
                 .kind("bank", ShardCommandsTest.BANK::machineFor)

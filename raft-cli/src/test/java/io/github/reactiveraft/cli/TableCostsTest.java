@@ -3,6 +3,7 @@ package io.github.reactiveraft.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.reactiveraft.api.RaftLimits;
 import io.github.reactiveraft.cli.service.JsonText;
 import io.github.reactiveraft.processes.ChildProcess;
 import io.github.reactiveraft.tables.Command;
@@ -60,6 +61,17 @@ class TableCostsTest extends HostFixture {
         raft("groups create notes --kind notes --replicas 1 --shards " + shardCount)
                 .done();
         return service;
+    }
+
+    @Test
+    void exportTakesASnapshotIfTheRowsExceedTheLimitForAnAnswer() {
+        limits = RaftLimits.defaults().withEntryBytes(64 << 10);
+        ServiceClient client = create(1).client(first(), "notes");
+        Flux.range(0, 10)
+                .concatMap(row -> client.submit(new Write("a", row, 10_000)))
+                .blockLast(LIMIT);
+
+        assertThat(raft("table export notes --group notes").done().lines()).hasSize(10);
     }
 
     private List<String> command(String heap, String line) {

@@ -159,11 +159,12 @@ final class TableExportCommand extends ServiceCommand {
                 .filter(found -> found.header().isPresent());
     }
 
-    /** Empty if the member is migrating, or rejects the query, as one does that does not know it. */
+    /** Empty if the member is migrating, cannot send so much, or rejects the query because it does not know it. */
     private static Optional<RowExcerpt> excerpt(
             RaftClient<ServiceMessage, ServiceMessage, ServiceMessage> shard, ServiceMessage query) {
         return shard.read(query)
                 .onErrorComplete(RaftException.Rejected.class)
+                .onErrorComplete(RaftException.ResultLost.class)
                 .blockOptional()
                 .map(answer -> outcome(answer))
                 .filter(outcome -> outcome.getKey().equals("result"))
