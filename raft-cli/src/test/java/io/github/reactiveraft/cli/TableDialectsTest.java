@@ -81,6 +81,34 @@ class TableDialectsTest extends HostFixture {
     }
 
     @Test
+    void signsOfADatabaseDoNotStopAFileWhoseRowsAreTheSameInEachDialect() {
+        String ignoring = "--ignore-column memo";
+
+        load(HEADER + "1,\"\",,FR\n", "").done();
+        load("key,name,memo\n2,b,\"\"\n3,c,\n", ignoring).done();
+        load("key,name,memo\n4,d,\\N\n", ignoring).done();
+
+        assertThat(raft("table export customers --plain --no-header").done())
+                .isEqualTo("1,FR,\"\",\n2,DE,b,\n3,DE,c,\n4,DE,d,\n");
+        assertThat(List.of("key,name,note,memo\n5,e,\"\",\n", "name,key,memo\n,5,\"\"\n"))
+                .allSatisfy(csv -> assertThat(load(csv, ignoring).failed(2)).contains("a bare empty cell"));
+        assertThat(load("key\tname\tmemo\n5\te\t\\N\n6\ta\\nb\tc\n", ignoring).failed(2))
+                .contains("Line 2 has the cell \\N");
+    }
+
+    @Test
+    void rowOfADatabaseThatIsCutOffIsNotWritten() {
+        Run csv = raft("table import readings - --plain", "key,value\n1,1200\n2,12");
+        Run text = raft("table import readings - --format text", "key\tvalue\n1\t1200\n2\t12");
+
+        assertThat(List.of(csv, text)).allSatisfy(run -> {
+            assertThat(run.out()).contains("may be cut off");
+            assertThat(run.exitCode()).isPositive();
+        });
+        assertThat(raft("table export readings 2").done()).isEmpty();
+    }
+
+    @Test
     void optionsDecideAndOtherFilesNeedNone() {
         load(HEADER + "1,\\N,\"\",\n", "--spreadsheet").done();
         load(HEADER + "2,\"\\N\",\\N,\n", "--null \\N").done();

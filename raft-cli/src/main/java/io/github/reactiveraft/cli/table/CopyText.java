@@ -29,7 +29,7 @@ final class CopyText implements Records {
 
     CopyText(TextInput input, long firstLine, char separator, String nullText) {
         this.input = input;
-        this.lines = new Lines(input.reader());
+        this.lines = new Lines(input.wholeLines());
         this.firstLine = firstLine;
         this.separator = separator;
         this.nullText = nullText;

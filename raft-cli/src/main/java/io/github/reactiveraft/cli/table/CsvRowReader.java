@@ -43,7 +43,8 @@ final class CsvRowReader implements RowReader {
             String nullText = Objects.requireNonNullElse(options.nullText, CopyText.NULL);
             this.records = new CopyText(input, layout.line(), layout.separator(), nullText);
         } else {
-            Reader text = check == null ? input.reader() : input.checkedBy(check, layout.offset());
+            Reader unchecked = isOfDatabase ? input.wholeLines() : input.reader();
+            Reader text = check == null ? unchecked : input.checkedBy(check, layout.offset());
             String nullText = isOfDatabase ? Objects.requireNonNullElse(options.nullText, "") : null;
             this.records = new CsvRecords(text, layout.line(), layout.separator(), isPadded, nullText);
         }
@@ -128,12 +129,10 @@ final class CsvRowReader implements RowReader {
 
     @Override
     public Optional<String> warning() {
-        boolean matters = columns.positions().keySet().stream()
-                .anyMatch(column -> !column.isRequired() && Cells.hasEmptyValue(column.type()));
-        return check == null || check.quotedEmptyLine() == 0 || !matters
+        return check == null || check.lostEmptyTextLine() == 0
                 ? Optional.empty()
                 : Optional.of(
-                        "Cells such as the \"\" in line " + check.quotedEmptyLine()
+                        "Cells such as the \"\" in line " + check.lostEmptyTextLine()
                                 + " have given optional fields their defaults. If they are empty texts, use --plain; --spreadsheet turns this warning off");
     }
 }

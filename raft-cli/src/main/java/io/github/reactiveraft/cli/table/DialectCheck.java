@@ -5,8 +5,8 @@ import java.util.regex.Pattern;
 
 /**
  * Finds the signs that a file which would be read as a spreadsheet's is a database's: a cell that is exactly
- * {@code \N}, or both {@code ""} and bare empty cells. It gets the characters from the header on. Its methods throw
- * {@link IllegalArgumentException}.
+ * {@code \N}, or both {@code ""} and bare empty cells. It refuses such a file if the table would then get other rows.
+ * It gets the characters from the header on. Its methods throw {@link IllegalArgumentException}.
  */
 final class DialectCheck {
 
@@ -14,7 +14,11 @@ final class DialectCheck {
 
     private final CsvLayout layout;
     private final char separator;
+
+    // The positions of the cells that the table gets, and of those among them that can be empty texts.
+    private final BitSet used = new BitSet();
     private final BitSet requiredTexts = new BitSet();
+    private final BitSet optionalTexts = new BitSet();
 
     /** The first three characters of the cell, with its quotes. */
     private final StringBuilder cell = new StringBuilder();
@@ -31,13 +35,21 @@ final class DialectCheck {
     private boolean rowHasContent;
     private boolean rowHasQuotedEmpty;
     private boolean rowHasBareEmpty;
+    private boolean rowLosesEmptyText;
+    private boolean rowLosesNull;
     private long rowLine;
 
     // The first line with such a cell; 0 if there is none.
     private long quotedEmptyLine;
     private long bareEmptyLine;
+    private long nullLine;
+    private long lostEmptyTextLine;
 
-    private boolean mayDiffer;
+    /** Whether a required text has a bare empty cell, which is NULL to a database. */
+    private boolean hasLostNull;
+
+    /** Whether a backslash, or a quote between tabs, means something else in COPY's text format. */
+    private boolean hasEscape;
 
     DialectCheck(CsvLayout layout, CsvColumns columns) {
         this.layout = layout;
@@ -45,9 +57,12 @@ final class DialectCheck {
         this.line = layout.line();
         this.rowLine = line;
         this.isInHeader = layout.isInFile();
-        columns.positions()
-                .forEach((column, at) ->
-                        requiredTexts.set(at, column.isRequired() && Cells.hasEmptyValue(column.type())));
+        columns.positions().forEach((column, at) -> {
+            used.set(at);
+            if (Cells.hasEmptyValue(column.type())) {
+                (column.isRequired() ? requiredTexts : optionalTexts).set(at);
+            }
+        });
     }
 
     /** For a file whose columns are not known: whether it seems to have a database's NULL. */
@@ -68,18 +83,18 @@ final class DialectCheck {
 
     /** Whether a character so far may mean something else to a database than to a spreadsheet. */
     boolean mayDiffer() {
-        return mayDiffer;
+        return hasEscape || hasLostNull || lostEmptyTextLine > 0;
     }
 
-    /** The first line with {@code ""}; 0 if there is none. */
-    long quotedEmptyLine() {
-        return quotedEmptyLine;
+    /** The first line in which {@code ""} gives an optional field its default; 0 if there is none. */
+    long lostEmptyTextLine() {
+        return lostEmptyTextLine;
     }
 
     private void accept(char next) {
         boolean isLineEnd = next == '\n' || next == '\r';
         if (separator == '\t' && (next == '\t' || isLineEnd)) {
-            requireNoNull(tabbed);
+            noteNull(tabbed);
             tabbed.setLength(0);
         } else if (tabbed.length() < 3) {
             tabbed.append(next);
@@ -87,7 +102,7 @@ final class DialectCheck {
         if (next == '"' && (cell.isEmpty() || cell.charAt(0) == '"')) {
             isInQuotes = !isInQuotes;
         }
-        mayDiffer |= separator == '\t' ? next == '\\' || next == '"' : next == '\\' && !isInQuotes;
+        hasEscape |= (next == '\\' && !isInQuotes && used.get(position)) || (next == '"' && separator == '\t');
         if (!isInQuotes && (next == separator || isLineEnd)) {
             endCell();
         } else if (cell.length() < 3) {
@@ -98,29 +113,46 @@ final class DialectCheck {
         if (!isInQuotes && isLineEnd) {
             endRow();
         }
+        if (isLineEnd) {
+            requireNoDoubt();
+        }
     }
 
     private void endCell() {
-        requireNoNull(cell);
+        noteNull(cell);
         boolean isNamed = position < layout.header().size()
                 && !layout.header().get(position).isBlank();
         boolean isQuotedEmpty = "\"\"".contentEquals(cell);
         rowHasContent |= !cell.isEmpty() && !isQuotedEmpty;
         rowHasQuotedEmpty |= isNamed && isQuotedEmpty;
         rowHasBareEmpty |= isNamed && cell.isEmpty();
-        mayDiffer |= isQuotedEmpty || (cell.isEmpty() && position > 0 && requiredTexts.get(position));
+        rowLosesEmptyText |= isQuotedEmpty && optionalTexts.get(position);
+        rowLosesNull |= cell.isEmpty() && requiredTexts.get(position);
         cell.setLength(0);
         position++;
     }
 
-    /** Throws for the cell {@code \N}. In an export, that is an ordinary text, except in the column of the expiry. */
-    private void requireNoNull(StringBuilder text) {
-        if (CopyText.NULL.contentEquals(text)
+    /** Notes the cell {@code \N}. In an export, that is an ordinary text, except in the column of the expiry. */
+    private void noteNull(StringBuilder text) {
+        if (nullLine == 0
+                && CopyText.NULL.contentEquals(text)
                 && (!layout.isExported() || position == layout.header().indexOf(Column.EXPIRY.path()))) {
+            nullLine = line;
+        }
+    }
+
+    private void requireNoDoubt() {
+        if (nullLine > 0 && hasEscape) {
             throw new IllegalArgumentException(
-                    "Line " + line + " has the cell \\N, which databases write for NULL: add "
+                    "Line " + nullLine + " has the cell \\N, which databases write for NULL: add "
                             + "--format text for the text format of PostgreSQL's COPY, --null '\\N' for CSV with such cells, "
                             + "or --spreadsheet if it is a text");
+        }
+        if (quotedEmptyLine > 0 && bareEmptyLine > 0 && (lostEmptyTextLine > 0 || hasLostNull)) {
+            throw new IllegalArgumentException(
+                    "Line " + quotedEmptyLine + " has the cell \"\", and line " + bareEmptyLine
+                            + " a bare empty cell: add --plain if the first is an empty text and the second NULL, as in "
+                            + "PostgreSQL's CSV, or --spreadsheet if both mean the same");
         }
     }
 
@@ -128,13 +160,11 @@ final class DialectCheck {
         if (rowHasContent && !isInHeader) {
             quotedEmptyLine = quotedEmptyLine == 0 && rowHasQuotedEmpty ? rowLine : quotedEmptyLine;
             bareEmptyLine = bareEmptyLine == 0 && rowHasBareEmpty ? rowLine : bareEmptyLine;
+            lostEmptyTextLine = lostEmptyTextLine == 0 && rowLosesEmptyText ? rowLine : lostEmptyTextLine;
+            hasLostNull |= rowLosesNull;
         }
-        if (quotedEmptyLine > 0 && bareEmptyLine > 0) {
-            throw new IllegalArgumentException(
-                    "Line " + quotedEmptyLine + " has the cell \"\", and line " + bareEmptyLine
-                            + " a bare empty cell: add --plain if the first is an empty text and the second NULL, as in "
-                            + "PostgreSQL's CSV, or --spreadsheet if both mean the same");
-        }
+        rowLosesEmptyText = false;
+        rowLosesNull = false;
         isInHeader = false;
         rowHasContent = false;
         rowHasQuotedEmpty = false;

@@ -7,6 +7,7 @@ import java.io.BufferedInputStream;
 import java.io.BufferedReader;
 import java.io.Closeable;
 import java.io.FilterInputStream;
+import java.io.FilterReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
@@ -88,6 +89,25 @@ final class TextInput implements Closeable {
 
     BufferedReader reader() {
         return reader;
+    }
+
+    /** A reader that throws at the end of a last line without a line break. A database ends each row with one. */
+    Reader wholeLines() {
+        return new FilterReader(reader) {
+            private boolean isInLine;
+
+            @Override
+            public int read(char[] text, int offset, int length) throws IOException {
+                int count = super.read(text, offset, length);
+                if (count > 0) {
+                    isInLine = text[offset + count - 1] != '\n' && text[offset + count - 1] != '\r';
+                } else if (count < 0 && isInLine) {
+                    throw new IllegalArgumentException("The last line has no line break, so the file may be cut off:"
+                            + " write it again, or add the line break if that row is whole");
+                }
+                return count;
+            }
+        };
     }
 
     /** Passes over the first characters. */
