@@ -17,12 +17,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import reactor.core.publisher.Flux;
-import reactor.core.publisher.Mono;
 
 /** What the command line does for a record machine. */
 @Tag("slow")
@@ -40,12 +38,11 @@ class RecordMachineCommandsTest extends HostFixture {
     // snippet: rows
     record Line(String key, Lot value) {}
 
-    record LinesAfter(Optional<String> key) implements Query<List<Line>> {}
+    record Page(int number) implements Query<List<Line>> {}
 
-    static List<Line> linesAfter(LinesAfter after, State state) {
+    static List<Line> page(Page page, State state) {
         return state.lots().entrySet().stream()
-                .dropWhile(lot -> after.key().isPresent()
-                        && lot.getKey().compareTo(after.key().get()) <= 0)
+                .skip(page.number() * 1_000L)
                 .limit(1_000)
                 .map(lot -> new Line(lot.getKey(), lot.getValue()))
                 .toList();
@@ -55,11 +52,9 @@ class RecordMachineCommandsTest extends HostFixture {
         Codec<Line> json = JsonCodec.of(Line.class);
         Files.write(
                 file,
-                client.read(new LinesAfter(Optional.empty()))
-                        .expand(page -> page.isEmpty()
-                                ? Mono.empty()
-                                : client.read(new LinesAfter(
-                                        Optional.of(page.get(page.size() - 1).key()))))
+                Flux.range(0, Integer.MAX_VALUE)
+                        .concatMap(number -> client.read(new Page(number)))
+                        .takeUntil(List::isEmpty)
                         .flatMapIterable(page -> page)
                         .map(line -> new String(json.encode(line), StandardCharsets.UTF_8))
                         .toIterable());
@@ -74,7 +69,7 @@ class RecordMachineCommandsTest extends HostFixture {
             .voidCommand(
                     Grow.class,
                     (grow, context) -> context.update(new State(Map.of("a", new Lot("x".repeat(grow.length()), 1)))))
-            .query(LinesAfter.class, RecordMachineCommandsTest::linesAfter)
+            .query(Page.class, RecordMachineCommandsTest::page)
             .build();
 
     private static final Service SERVICE = Service.named("auction")
