@@ -13,10 +13,10 @@ import reactor.core.publisher.Sinks;
 import reactor.core.scheduler.Scheduler;
 
 /**
- * Limits the ordinary requests of one {@link Recipes} that are under way; further ones wait here, in their order.
- * Renewals bypass this limit, so they neither queue behind the application's backlog nor find the client full. But a
- * renewal cannot pass requests that are already in a socket or a log. So while a session lives, the limit also shrinks
- * to the bytes that the cluster answers soon. For any thread.
+ * Limits the ordinary commands or the reads of one {@link Recipes} that are under way; further ones wait here, in their
+ * order. Renewals bypass this limit, so they neither queue behind the application's backlog nor find the client full.
+ * But a renewal cannot pass requests that are already in a socket or a log. So while a session lives, the limit also
+ * shrinks to the bytes that the cluster answers soon. For any thread.
  */
 final class InFlightLimit {
     /** Well below what a client and a node let wait by default. */
@@ -68,16 +68,19 @@ final class InFlightLimit {
             return clock.now(TimeUnit.NANOSECONDS);
         }
 
-        /** Adjusts the estimate to an answer's delay. It at most doubles, because a few bytes say little about many. */
+        /**
+         * Adjusts the estimate to an answer's delay. It at most doubles, because a few bytes say little about many. A
+         * short delay is allowed twice over, because the way may have become longer, or others may load the cluster.
+         */
         void onAnswer(long bytesUnderWay, long sentAt) {
             long delay = Math.max(1, now() - sentAt);
             fastest = Math.min(fastest, delay);
-            double part = Math.min(2, (double) (fastest + allowedNanos) / delay);
+            double part = Math.min(2, (double) (Math.max(fastest, allowedNanos) + allowedNanos) / delay);
             bytes = Math.max(part >= 1 ? bytes : LEAST_BYTES, (long) (bytesUnderWay * part));
         }
     }
 
-    /** Until the result is disposed, the requests under way delay another one by about this time at most. */
+    /** Until the result is disposed, the requests under way delay another one by about twice this time at most. */
     Disposable keepQueueWithin(Duration allowed, Scheduler clock) {
         Pace own = new Pace(allowed, clock);
         synchronized (this) {

@@ -33,7 +33,7 @@ final class Session {
     private static final int RENEWALS_PER_TIMEOUT = 6;
     private static final Duration LONGEST_WAIT_AT_CLOSE = Duration.ofSeconds(3);
 
-    /** Other requests may delay a renewal by the timeout divided by this, which is less than the renewal interval. */
+    /** Commands may delay a renewal by twice the timeout divided by this, so that it is not late yet. */
     private static final int QUEUE_PART = 8;
 
     /** One may hang without holding up the next. More would only add to the load of a slow cluster. */

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
 import reactor.test.StepVerifier;
 
 /** A process fills a map under its lock, faster than the links carry that. */
@@ -69,6 +70,43 @@ class ImportUnderLockTest {
                         locks.lock("import").guard(fill(maps, 500, 10_000).count())))
                 .expectNext(500L)
                 .verifyComplete();
+    }
+
+    @Test
+    void readDoesNotWaitForTheImport(RaftClusters clusters) {
+        var cluster = start(clusters);
+        narrow(cluster, 250_000);
+        Recipes recipes =
+                Recipes.over(cluster.leader().raft().orElseThrow(), Duration.ofSeconds(10), cluster.scheduler());
+        recipes.lock("import").guard(fill(recipes, 2_000, 10_000).count()).subscribe();
+        cluster.advance(Duration.ofSeconds(3));
+        Duration begin = cluster.elapsed();
+
+        StepVerifier.create(cluster.drive(recipes.map("other", Codec.utf8()).get("key")))
+                .verifyComplete();
+
+        // The 256 waiting values take 10 s. The leader's heartbeat waits only for those that are on the links.
+        assertThat(cluster.elapsed().minus(begin)).isLessThan(Duration.ofSeconds(4));
+    }
+
+    @Test
+    void longerWayDoesNotThrottleTheImport(RaftClusters clusters) {
+        var cluster = start(clusters);
+        var follower = cluster.followers().get(0);
+        Recipes recipes = Recipes.over(follower.raft().orElseThrow(), Duration.ofSeconds(3), cluster.scheduler());
+        Mono<Void> slowDown =
+                Mono.fromRunnable(() -> cluster.slowLink(follower, cluster.leader(), Duration.ofMillis(400)));
+        Duration begin = cluster.elapsed();
+
+        StepVerifier.create(cluster.drive(recipes.lock("import")
+                        .guard(fill(recipes, 1, 1)
+                                .then(slowDown)
+                                .then(fill(recipes, 500, 4_000).count()))))
+                .expectNext(500L)
+                .verifyComplete();
+
+        // With 32 KiB for each round trip, it would take 25 s.
+        assertThat(cluster.elapsed().minus(begin)).isLessThan(Duration.ofSeconds(12));
     }
 
     private static RaftCluster<RecipeMessage, RecipeMessage, RecipeMessage> start(RaftClusters clusters) {
