@@ -109,8 +109,8 @@ final class UnsafeRecoverHostCommand implements Callable<Integer> {
             out.println(
                     "The copy of the catalog does not list these directories in 'groups', so they are left as they are: "
                             + host.unlisted()
-                            + ". If such a group is missing afterwards, create it, and recover it from that"
-                            + " replica, see docs/operate/hosts.md");
+                            + ". If such a group is missing afterwards, follow 'If the catalog is lost too'"
+                            + " in docs/operate/hosts.md");
         }
     }
 }
