@@ -97,6 +97,18 @@ class TableDialectsTest extends HostFixture {
     }
 
     @Test
+    void pipeThatIsTooLongForTheMemoryIsCheckedAndWrittenWhole() {
+        String memo = "m".repeat(100_000);
+        String csv = "key,name,note,memo\n0,a,\"\",m\n"
+                + IntStream.range(1, 100)
+                        .mapToObj(n -> n + ",a,b," + memo + "\n")
+                        .collect(Collectors.joining());
+
+        assertThat(load(csv + "100,a,,m\n", "--ignore-column memo").failed(2)).contains("line 102 a bare");
+        assertThat(load(csv, "--ignore-column memo").done()).contains("100 inserted");
+    }
+
+    @Test
     void rowOfADatabaseThatIsCutOffIsNotWritten() {
         Run csv = raft("table import readings - --plain", "key,value\n1,1200\n2,12");
         Run text = raft("table import readings - --format text", "key\tvalue\n1\t1200\n2\t12");
