@@ -131,7 +131,7 @@ final class GatewayAdmin implements RaftAdmin, MemberReport.Source {
     private Flux<ByteBuffer> oneFile(Flux<Bytes> once) {
         Flux<Bytes> chunks = once.switchOnFirst(
                         (first, all) -> first.hasValue() ? all.materialize() : all.map(Signal::next))
-                .retryWhen(retries.whileItMayPass())
+                .retryWhen(retries.withinTimeoutOfFirstFailure())
                 .dematerialize();
         return UserCodeGuard.around(TakeUntil.other(chunks, closed).map(Bytes::buffer));
     }

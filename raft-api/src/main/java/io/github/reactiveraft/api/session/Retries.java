@@ -2,6 +2,7 @@ package io.github.reactiveraft.api.session;
 
 import io.github.reactiveraft.api.RaftException;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -109,6 +110,24 @@ public final class Retries {
                             wait.end(false);
                         }
                         return wait.pause(last.failure(), timeout.minusNanos(wait.waitedNanos), Mono.never());
+                    })
+                    .doFinally(signal -> wait.end(false));
+        }));
+    }
+
+    /**
+     * For a stream that is repeated only until it begins: attempts and pauses count from its first failure on. So a
+     * first attempt that has worked for long still gets another.
+     */
+    Retry withinTimeoutOfFirstFailure() {
+        return Retry.from(failures -> Flux.defer(() -> {
+            Wait wait = new Wait(streams);
+            AtomicLong failedAt = new AtomicLong();
+            return failures.concatMap(last -> {
+                        if (last.totalRetries() == 0) {
+                            failedAt.set(now());
+                        }
+                        return wait.pause(last.failure(), left(failedAt.get()), Mono.never());
                     })
                     .doFinally(signal -> wait.end(false));
         }));
