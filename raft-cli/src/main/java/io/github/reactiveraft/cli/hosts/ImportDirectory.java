@@ -91,6 +91,16 @@ final class ImportDirectory implements Closeable {
             throw new IllegalArgumentException(replica + " is not this host's replica of " + group
                     + " after 'raft log unsafe-recover': put that there, or name a backup");
         }
+        // A move onto the directory of an earlier attempt puts the replica inside it, and its old state would be taken.
+        try (Stream<Path> children = Files.list(replica)) {
+            children.filter(child -> Files.exists(child.resolve(IdentityFile.NAME)))
+                    .findAny()
+                    .ifPresent(inner -> {
+                        throw new IllegalArgumentException(
+                                replica + " is from an earlier attempt, and has the replica " + inner.getFileName()
+                                        + " inside it: put that one in its place, and run 'raft log unsafe-recover' on it");
+                    });
+        }
     }
 
     /** Replaces what an earlier restore has left, whose indexes may no longer be above those that clients have seen. */
