@@ -55,6 +55,13 @@ class ImportBudgetTest {
     }
 
     @Test
+    void shortImportKeepsOneBatchInFlight() throws IOException {
+        run("long", 8_000, "1");
+
+        assertThat(mostAhead).as("with the batch that is read next").isEqualTo(2_000);
+    }
+
+    @Test
     void noBatchFollowsOneThatMayExceedTheLimitOfBadRows() throws IOException {
         maxBadCount = 1_999;
 
