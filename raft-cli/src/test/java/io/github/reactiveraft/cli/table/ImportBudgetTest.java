@@ -9,11 +9,14 @@ import io.github.reactiveraft.tables.internal.protocol.Import;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** Counts what an import sends, and how far it reads ahead. The shards take each row of their own. */
@@ -94,6 +97,34 @@ class ImportBudgetTest {
         assertThat(sent.get(0).join()).containsInstanceOf(RaftException.OutcomeUnknown.class);
         assertThat(sent).allMatch(CompletableFuture::isDone);
         assertThat(requests).extracting(request -> request.rows().size()).containsExactly(1_000, 1_000, 250, 250);
+    }
+
+    @Test
+    void shardGetsItsRowsInOrderThoughTheLatestTaskRunsFirst() {
+        Deque<Runnable> stack = new ArrayDeque<>();
+        RowSender sender = new RowSender(OPTIONS, 1, this::answerAsOnlyShard, stack::push);
+
+        List<CompletableFuture<Optional<RaftException>>> sent = new ArrayList<>();
+        for (int batch = 0; batch < 3; batch++) {
+            sent.add(sender.send(LongStream.range(1_000L * batch, 1_000L * (batch + 1))
+                    .mapToObj(key -> FileRow.of(key + 1, new Import.Row(String.valueOf(key), "1", Optional.empty())))
+                    .toList()));
+        }
+        while (!stack.isEmpty()) {
+            stack.pop().run();
+        }
+
+        assertThat(sent).allMatch(CompletableFuture::isDone);
+        assertThat(requests.stream().filter(request -> request.dryRun().isEmpty()))
+                .extracting(request -> request.rows().get(0).key())
+                .containsExactly("0", "1000", "2000");
+    }
+
+    private Import.Answer answerAsOnlyShard(int shard, Import request) {
+        requests.add(request);
+        List<Import.Result> results =
+                Collections.nCopies(request.rows().size(), Import.Result.of(Import.Verdict.INSERTED));
+        return new Import.Answer(results, Import.Growth.NONE, Optional.empty());
     }
 
     private List<CompletableFuture<Optional<RaftException>>> sendTwelveBatches() {
