@@ -31,6 +31,6 @@ class StaleImportTest extends HostFixture {
 
         assertThat(raft("groups unsafe-replace a --directory DIR/h1 --accept-data-loss")
                         .failed(2))
-                .contains("is from an earlier attempt, and has the replica a.7 inside it");
+                .contains("has another replica inside it, a.7");
     }
 }

@@ -94,6 +94,8 @@ class TableDialectsTest extends HostFixture {
                 .allSatisfy(csv -> assertThat(load(csv, ignoring).failed(2)).contains("a bare empty cell"));
         assertThat(load("key\tname\tmemo\n5\te\t\\N\n6\ta\\nb\tc\n", ignoring).failed(2))
                 .contains("Line 2 has the cell \\N");
+        assertThat(load("key\tname\tcountry\tmemo\n5\te\t\t\\N\n", ignoring).failed(2))
+                .contains("Line 2 has the cell \\N");
     }
 
     @Test

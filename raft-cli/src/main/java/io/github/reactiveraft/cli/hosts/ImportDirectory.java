@@ -91,14 +91,15 @@ final class ImportDirectory implements Closeable {
             throw new IllegalArgumentException(replica + " is not this host's replica of " + group
                     + " after 'raft log unsafe-recover': put that there, or name a backup");
         }
-        // A move onto the directory of an earlier attempt puts the replica inside it, and its old state would be taken.
+        // A move onto the directory of an earlier attempt puts the replica inside it, where it would be passed over.
         try (Stream<Path> children = Files.list(replica)) {
             children.filter(child -> Files.exists(child.resolve(IdentityFile.NAME)))
                     .findAny()
                     .ifPresent(inner -> {
                         throw new IllegalArgumentException(
-                                replica + " is from an earlier attempt, and has the replica " + inner.getFileName()
-                                        + " inside it: put that one in its place, and run 'raft log unsafe-recover' on it");
+                                replica + " has another replica inside it, " + inner.getFileName()
+                                        + ", and either may be the right one: move that one beside it, run 'raft log unsafe-recover' on each, and"
+                                        + " use the one whose last entry has the higher term, or else the higher index. Keep both");
                     });
         }
     }

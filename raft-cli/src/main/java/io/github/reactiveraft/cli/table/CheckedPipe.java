@@ -89,7 +89,8 @@ final class CheckedPipe extends Reader {
         } catch (IOException failed) {
             throw new IllegalArgumentException(
                     "The rest of the pipe cannot be kept in the temporary directory (" + failed
-                            + "): add --spreadsheet or --plain, which need no such copy",
+                            + "): name its dialect, which needs no such copy: --spreadsheet, --plain for"
+                            + " the CSV of COPY, --format text for its text format, or --null for another NULL",
                     failed);
         }
     }

@@ -37,6 +37,7 @@ final class DialectCheck {
     private boolean rowHasBareEmpty;
     private boolean rowLosesEmptyText;
     private boolean rowLosesNull;
+    private boolean rowHasDefaultedText;
     private long rowLine;
 
     // The first line with such a cell; 0 if there is none.
@@ -50,6 +51,9 @@ final class DialectCheck {
 
     /** Whether a backslash, or a quote between tabs, means something else in COPY's text format. */
     private boolean hasEscape;
+
+    /** Whether an optional text has an empty cell. That is an empty text if NULL is {@code \N}. */
+    private boolean hasDefaultedText;
 
     DialectCheck(CsvLayout layout, CsvColumns columns) {
         this.layout = layout;
@@ -127,6 +131,7 @@ final class DialectCheck {
         rowHasQuotedEmpty |= isNamed && isQuotedEmpty;
         rowHasBareEmpty |= isNamed && cell.isEmpty();
         rowLosesEmptyText |= isQuotedEmpty && optionalTexts.get(position);
+        rowHasDefaultedText |= (isQuotedEmpty || cell.isEmpty()) && optionalTexts.get(position);
         rowLosesNull |= cell.isEmpty() && requiredTexts.get(position);
         cell.setLength(0);
         position++;
@@ -142,7 +147,7 @@ final class DialectCheck {
     }
 
     private void requireNoDoubt() {
-        if (nullLine > 0 && hasEscape) {
+        if (nullLine > 0 && (hasEscape || hasDefaultedText)) {
             throw new IllegalArgumentException(
                     "Line " + nullLine + " has the cell \\N, which databases write for NULL: add "
                             + "--format text for the text format of PostgreSQL's COPY, --null '\\N' for CSV with such cells, "
@@ -162,9 +167,11 @@ final class DialectCheck {
             bareEmptyLine = bareEmptyLine == 0 && rowHasBareEmpty ? rowLine : bareEmptyLine;
             lostEmptyTextLine = lostEmptyTextLine == 0 && rowLosesEmptyText ? rowLine : lostEmptyTextLine;
             hasLostNull |= rowLosesNull;
+            hasDefaultedText |= rowHasDefaultedText;
         }
         rowLosesEmptyText = false;
         rowLosesNull = false;
+        rowHasDefaultedText = false;
         isInHeader = false;
         rowHasContent = false;
         rowHasQuotedEmpty = false;
