@@ -13,10 +13,10 @@ import reactor.core.publisher.Sinks;
 import reactor.core.scheduler.Scheduler;
 
 /**
- * Limits the ordinary commands or the reads of one {@link Recipes} that are under way; further ones wait here, in their
- * order. Renewals bypass this limit, so they neither queue behind the application's backlog nor find the client full.
- * But a renewal cannot pass requests that are already in a socket or a log. So while a session lives, the limit also
- * shrinks to the bytes that the cluster answers soon. For any thread.
+ * Limits the ordinary requests of one {@link Recipes} that are under way; further ones wait here, in their order.
+ * Renewals bypass this limit, so they neither queue behind the application's backlog nor find the client full. But a
+ * renewal cannot pass requests that are already in a socket or a log. So while a session lives, the limit also shrinks
+ * to the bytes that the cluster answers soon. For any thread.
  */
 final class InFlightLimit {
     /** Well below what a client and a node let wait by default. */
@@ -31,6 +31,7 @@ final class InFlightLimit {
     private final Set<Turn> waiting = new LinkedHashSet<>();
     private long waitingBytes;
     private int sentCount;
+    private int sentReadCount;
     private long sentBytes;
     private @Nullable Pace pace;
     private boolean isNarrow;
@@ -38,10 +39,12 @@ final class InFlightLimit {
 
     private static final class Turn {
         private final int bytes;
+        private final boolean isRead;
         private final Sinks.Empty<Void> start = Sinks.empty();
         private boolean isSent;
 
-        Turn(int bytes) {
+        Turn(int bytes, boolean isRead) {
+            this.isRead = isRead;
             this.bytes = bytes;
         }
     }
@@ -94,12 +97,20 @@ final class InFlightLimit {
         };
     }
 
-    /** Subscribes to the request when it is its turn. */
+    /** Subscribes to a command when it is its turn. */
     <T> Mono<T> inTurn(int bytes, Mono<T> request) {
+        return inTurn(bytes, false, Mono.defer(() -> timed(request)));
+    }
+
+    /** A read is not in the log, so it is not paced, and passes the commands that are. */
+    <T> Mono<T> readInTurn(Mono<T> request) {
+        return inTurn(0, true, request);
+    }
+
+    private <T> Mono<T> inTurn(int bytes, boolean isRead, Mono<T> request) {
         return Mono.defer(() -> {
-            Turn turn = new Turn(bytes);
-            Mono<T> sent =
-                    Mono.defer(() -> timed(request)).doOnError(RaftException.Unavailable.class, this::failWaiting);
+            Turn turn = new Turn(bytes, isRead);
+            Mono<T> sent = request.doOnError(RaftException.Unavailable.class, this::failWaiting);
             return (enter(turn) ? sent : turn.start.asMono().then(sent)).doFinally(signal -> leave(turn));
         });
     }
@@ -119,7 +130,7 @@ final class InFlightLimit {
     }
 
     private long bytesUnderWay() {
-        return sentBytes + (long) sentCount * Pace.REQUEST_BYTES;
+        return sentBytes + (long) (sentCount - sentReadCount) * Pace.REQUEST_BYTES;
     }
 
     /** While a renewal is late, only one request is under way: the cluster has enough to do. */
@@ -132,7 +143,7 @@ final class InFlightLimit {
 
     /** Returns whether it may be sent at once. */
     private synchronized boolean enter(Turn turn) {
-        if (waiting.isEmpty() && !isSending && fits(turn)) {
+        if ((turn.isRead || (waiting.isEmpty() && !isSending)) && fits(turn)) {
             markSent(turn);
             return true;
         }
@@ -146,13 +157,14 @@ final class InFlightLimit {
     }
 
     private boolean fits(Turn turn) {
-        boolean isPaced = isNarrow || (pace != null && bytesUnderWay() >= pace.bytes);
+        boolean isPaced = isNarrow || (!turn.isRead && pace != null && bytesUnderWay() >= pace.bytes);
         return sentCount == 0 || (!isPaced && sentCount < MOST_SENT && sentBytes + turn.bytes <= MOST_SENT_BYTES);
     }
 
     private void markSent(Turn turn) {
         turn.isSent = true;
         sentCount++;
+        sentReadCount += turn.isRead ? 1 : 0;
         sentBytes += turn.bytes;
     }
 
@@ -160,6 +172,7 @@ final class InFlightLimit {
         synchronized (this) {
             if (turn.isSent) {
                 sentCount--;
+                sentReadCount -= turn.isRead ? 1 : 0;
                 sentBytes -= turn.bytes;
             } else if (waiting.remove(turn)) {
                 waitingBytes -= turn.bytes;

@@ -39,10 +39,7 @@ final class RecipeClient {
     private final Scheduler timers;
     private final Scheduler sessionTimers;
     private final Supplier<Scheduler> blocking;
-    private final InFlightLimit commands = new InFlightLimit();
-
-    /** Reads are not in the log, so they are not paced, and do not wait behind commands that are. */
-    private final InFlightLimit reads = new InFlightLimit();
+    private final InFlightLimit window = new InFlightLimit();
 
     /** When the cluster last refused a command for its version. */
     private volatile SessionDeadline.@Nullable Moment foundOld;
@@ -76,7 +73,7 @@ final class RecipeClient {
     <R extends RecipeMessage> Mono<R> submit(Supplier<? extends Command<R>> command) {
         return call(() -> {
             Command<R> made = command.get();
-            return commands.inTurn(made.valueBytes(), client.submit(made));
+            return window.inTurn(made.valueBytes(), client.submit(made));
         });
     }
 
@@ -87,13 +84,12 @@ final class RecipeClient {
 
     /** Holds other requests back for as long as a renewal is late. */
     void yieldToRenewals(boolean isRenewalLate) {
-        commands.narrow(isRenewalLate);
-        reads.narrow(isRenewalLate);
+        window.narrow(isRenewalLate);
     }
 
     /** Until the result is disposed, commands delay a renewal by about twice this time at most. */
     Disposable leaveRoomForRenewals(Duration allowed) {
-        return commands.keepQueueWithin(allowed, sessionTimers);
+        return window.keepQueueWithin(allowed, sessionTimers);
     }
 
     /** Uses a newer command if its version is in force, and otherwise one that does about the same. */
@@ -110,7 +106,7 @@ final class RecipeClient {
     }
 
     <R extends RecipeMessage> Mono<R> read(Supplier<? extends Query<R>> query) {
-        return call(() -> reads.inTurn(0, client.read(query.get())));
+        return call(() -> window.readInTurn(client.read(query.get())));
     }
 
     private static <R extends RecipeMessage> Mono<R> call(Supplier<Mono<RecipeMessage>> request) {
