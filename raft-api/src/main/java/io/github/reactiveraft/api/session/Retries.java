@@ -2,6 +2,7 @@ package io.github.reactiveraft.api.session;
 
 import io.github.reactiveraft.api.RaftException;
 import java.time.Duration;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -164,7 +165,9 @@ public final class Retries {
             long begunAt = now();
             // Failures race as values, because Reactor logs an error that comes second as dropped.
             Mono<Throwable> givenUp = Mono.firstWithSignal(withdrawn, Mono.delay(left, own.timers()))
-                    .thenReturn(failure);
+                    .thenReturn(failure)
+                    // A node that has closed since the attempt failed has ended its timers too.
+                    .onErrorResume(RejectedExecutionException.class, ended -> closed().or(Mono.just(failure)));
             return Mono.firstWithSignal(givenUp, failure instanceof RaftException.Overloaded ? backOff() : park())
                     .flatMap(Mono::error)
                     .doOnSuccess(over -> {
@@ -176,9 +179,11 @@ public final class Retries {
 
         /** An overloaded group serves, so a probe would soon succeed, and bring all calls back at once. */
         private Mono<Throwable> backOff() {
-            return Mono.firstWithSignal(
-                    closing.asMono().<Throwable>map(Supplier::get),
-                    own.nextFull().cast(Throwable.class));
+            return closed().or(own.nextFull().cast(Throwable.class));
+        }
+
+        private Mono<Throwable> closed() {
+            return closing.asMono().map(Supplier::get);
         }
 
         private Mono<Throwable> park() {

@@ -169,6 +169,18 @@ class RetriesTest {
         assertThat(leaders.currentSubscriberCount()).isZero();
     }
 
+    @Test
+    void callThatFailsWhileItsNodeClosesIsToldSo() {
+        Mono<Integer> attempt = attempt(0).doOnError(failure -> {
+            retries.close(() -> new RaftException.Closed("closed"));
+            clock.dispose();
+        });
+
+        retries.work(left -> attempt, () -> {}, () -> {}).subscribe(results::add, failures::add);
+
+        assertThat(failures).singleElement().isInstanceOf(RaftException.Closed.class);
+    }
+
     private void callMany() {
         IntStream.range(0, MANY).forEach(this::call);
     }
