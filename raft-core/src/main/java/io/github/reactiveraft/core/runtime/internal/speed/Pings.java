@@ -8,6 +8,7 @@ import io.github.reactiveraft.api.model.PeerMessage;
 import io.github.reactiveraft.api.model.RaftResponse.Forwarded;
 import io.github.reactiveraft.api.spi.PeerReply;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
+import io.github.reactiveraft.core.runtime.internal.leadership.HandoverRule;
 import io.github.reactiveraft.core.runtime.internal.leadership.Link;
 import io.github.reactiveraft.core.runtime.internal.peer.MessageType;
 import io.github.reactiveraft.core.runtime.internal.peer.PeerClient;
@@ -26,6 +27,9 @@ final class Pings {
     private static final int PADDING_PART = 8;
 
     private static final int MAX_PADDING_BYTES = 256 * 1024;
+
+    /** The most for a link whose bandwidth is unknown. The narrowest usable one carries this in half a second. */
+    private static final int FIRST_PADDING_BYTES = 8 * 1024;
 
     private final GroupContext group;
     private final SortedMap<NodeId, Answer> answers = new TreeMap<>();
@@ -76,12 +80,24 @@ final class Pings {
         if (byteCount == 0) {
             return plain;
         }
-        int padding = (int) Math.max(Link.KIB, Math.min(byteCount / PADDING_PART, MAX_PADDING_BYTES));
+        int padding = (int) Math.max(Link.KIB, Math.min(byteCount / PADDING_PART, mostPadding(peer.id())));
         Mono<PeerReply> padded = send(peer, MessageType.PING.message(Bytes.of(new byte[padding])));
-        return Mono.zip(
+        Mono<?> pair = Mono.zip(
                         plain.map(reply -> group.time().nanos()),
                         padded.map(reply -> group.time().nanos()))
                 .doOnNext(at -> perKib.put(peer.id(), Math.max(0, at.getT2() - at.getT1()) * Link.KIB / padding));
+        // The two ends take turns. Otherwise both answers wait behind the other end's padding, and leave no gap.
+        return group.self().compareTo(peer.id()) < 0
+                ? pair
+                : pair.delaySubscription(SpeedRounds.ROUND.dividedBy(2), group.loop());
+    }
+
+    /** The load may be that of a much wider link, so the padding is at most what delays nobody on this one. */
+    private long mostPadding(NodeId peer) {
+        Long nanos = perKib.get(peer);
+        return nanos == null
+                ? FIRST_PADDING_BYTES
+                : Math.min(MAX_PADDING_BYTES, HandoverRule.FLOOR * Link.KIB / Math.max(1, nanos));
     }
 
     private static Mono<PeerReply> send(PeerClient peer, PeerMessage message) {
