@@ -222,7 +222,20 @@ class ReplayAdviceTest {
         assertThat(stopped.values()).allMatch(cause -> cause.toString().contains("is not that of the majority"));
     }
 
-    /** After a mere snapshot, the leader would send its whole log, and the new members would outvote it. */
+    /** If the leader sent its whole log, the new members would replay it differently, and outvote the leader. */
+    @Test
+    void snapshotKeepsThePastAlsoForMembersThatJoinLater() {
+        var cluster = started(1, 2);
+        submit(cluster, 0, 50);
+        await(cluster, cluster.node(0).orElseThrow().admin().takeSnapshot());
+
+        deploy(cluster, 0, Strict::new);
+        List.of(1, 2).forEach(node -> start(cluster, node, Strict::new));
+        changeMembers(cluster, Members.of("n1", "n2", "n3"));
+
+        assertAllHave(cluster, 55);
+    }
+
     @Test
     void erasureKeepsThePastAlsoForMembersThatJoinLater() {
         var cluster = started(1, 2);

@@ -30,7 +30,7 @@ final class FollowerProgress {
         PROBE,
         /** The logs agree. A window of requests is in flight, and nextIndex runs ahead of the answers. */
         REPLICATE,
-        /** The leader's log no longer has the next entry, so only a snapshot helps (§7). */
+        /** The leader's log no longer has the next entry (§7), or the follower has none and the leader a snapshot. */
         SNAPSHOT,
         /** An older copy of the follower's data answers in its place. It is sent nothing of the log. */
         STALE_COPY
@@ -65,6 +65,7 @@ final class FollowerProgress {
     private long inFlightBytes;
     private boolean isPaused;
     private boolean isStaleCopy;
+    private boolean hasLeaderSnapshot;
 
     /** @param isReliable whether a request is sure to end with an answer or a failure */
     FollowerProgress(RaftView leader, int windowCount, BooleanSupplier isReliable) {
@@ -77,7 +78,8 @@ final class FollowerProgress {
         if (isStaleCopy) {
             return State.STALE_COPY;
         }
-        return nextIndex <= leader.log().base().index() ? State.SNAPSHOT : state;
+        boolean needsSnapshot = nextIndex <= leader.log().base().index() || (nextIndex == 1 && hasLeaderSnapshot);
+        return needsSnapshot ? State.SNAPSHOT : state;
     }
 
     long nextIndex() {
@@ -160,6 +162,14 @@ final class FollowerProgress {
         if (index >= nextIndex) {
             becomeProbe(index + 1);
         }
+    }
+
+    /**
+     * The leader has a snapshot. An empty follower begins there even if the log is whole, because the release that runs
+     * now may treat the commands before it differently, and no replay has checked that (ADR 0087).
+     */
+    void onLeaderSnapshot() {
+        hasLeaderSnapshot = true;
     }
 
     /** Somebody has answered at the follower's address. */

@@ -133,6 +133,9 @@ final class ReplicationPipeline {
     }
 
     private void wake() {
+        if (leadership.snapshots().newest() != null) {
+            progress.onLeaderSnapshot();
+        }
         batcher.releaseMatched();
         wakeups.emitNext(true, FAIL_FAST);
     }
