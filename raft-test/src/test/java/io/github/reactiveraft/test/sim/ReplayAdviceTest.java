@@ -222,6 +222,20 @@ class ReplayAdviceTest {
         assertThat(stopped.values()).allMatch(cause -> cause.toString().contains("is not that of the majority"));
     }
 
+    @Test
+    void leaderThatHasAppliedItsWholeLogSendsThat() {
+        var cluster = started(1, 1);
+        submit(cluster, 0, 50);
+        await(cluster, cluster.node(0).orElseThrow().admin().takeSnapshot());
+
+        start(cluster, 1, Sum::new);
+        changeMembers(cluster, Members.of("n1", "n2"));
+
+        var changes = cluster.node(1).orElseThrow().watch(1).take(2).count().toFuture();
+        cluster.advance(SOON);
+        assertThat(changes).isCompletedWithValue(2L);
+    }
+
     /** If the leader sent its whole log, the new members would replay it differently, and outvote the leader. */
     @Test
     void snapshotKeepsThePastAlsoForMembersThatJoinLater() {
@@ -350,7 +364,7 @@ class ReplayAdviceTest {
                         .newcomers(newcomerCount)
                         .seed(1)
                         .replicasMayDiffer()
-                        .snapshots(SnapshotPolicy.never())
+                        .snapshots(new SnapshotPolicy(Long.MAX_VALUE, Long.MAX_VALUE, 10_000))
                         .disks(StorageSettings.defaults().withSegmentBytes(4096))
                         .settings(settings -> settings.digests(10_000)));
         cluster.onNodeFailure((node, isStart, cause) -> stopped.put(node, cause));

@@ -30,7 +30,7 @@ final class FollowerProgress {
         PROBE,
         /** The logs agree. A window of requests is in flight, and nextIndex runs ahead of the answers. */
         REPLICATE,
-        /** The leader's log no longer has the next entry (§7), or the follower has none and the leader a snapshot. */
+        /** The leader's log no longer has the next entry (§7), or the first one would not be safe to replay. */
         SNAPSHOT,
         /** An older copy of the follower's data answers in its place. It is sent nothing of the log. */
         STALE_COPY
@@ -65,7 +65,7 @@ final class FollowerProgress {
     private long inFlightBytes;
     private boolean isPaused;
     private boolean isStaleCopy;
-    private boolean hasLeaderSnapshot;
+    private boolean isLogStartWithheld;
 
     /** @param isReliable whether a request is sure to end with an answer or a failure */
     FollowerProgress(RaftView leader, int windowCount, BooleanSupplier isReliable) {
@@ -78,7 +78,7 @@ final class FollowerProgress {
         if (isStaleCopy) {
             return State.STALE_COPY;
         }
-        boolean needsSnapshot = nextIndex <= leader.log().base().index() || (nextIndex == 1 && hasLeaderSnapshot);
+        boolean needsSnapshot = nextIndex <= leader.log().base().index() || (nextIndex == 1 && isLogStartWithheld);
         return needsSnapshot ? State.SNAPSHOT : state;
     }
 
@@ -165,11 +165,11 @@ final class FollowerProgress {
     }
 
     /**
-     * The leader has a snapshot. An empty follower begins there even if the log is whole, because the release that runs
-     * now may treat the commands before it differently, and no replay has checked that (ADR 0087).
+     * An empty follower gets a snapshot even if the log is whole. For a leader that has started from a snapshot: its
+     * release has never applied the commands before that, and may treat them differently (ADR 0087).
      */
-    void onLeaderSnapshot() {
-        hasLeaderSnapshot = true;
+    void withholdLogStart() {
+        isLogStartWithheld = true;
     }
 
     /** Somebody has answered at the follower's address. */

@@ -50,6 +50,9 @@ final class ReplicationPipeline {
                 group.time());
         CatchUpThrottle throttle = leadership.log().catchUpThrottle();
         this.progress = new FollowerProgress(leadership.view(), windowCount, peer::isReliable);
+        if (leadership.snapshots().hadOneAtStart()) {
+            progress.withholdLogStart();
+        }
         this.batcher = new AppendBatcher(leadership, progress, size, throttle, this::wake);
         this.schedule = new HeartbeatSchedule(group, progress, size);
         this.link = new FollowerLink(peer, leadership, progress, size, schedule);
@@ -133,9 +136,6 @@ final class ReplicationPipeline {
     }
 
     private void wake() {
-        if (leadership.snapshots().newest() != null) {
-            progress.onLeaderSnapshot();
-        }
         batcher.releaseMatched();
         wakeups.emitNext(true, FAIL_FAST);
     }

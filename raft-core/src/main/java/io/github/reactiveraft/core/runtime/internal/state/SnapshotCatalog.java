@@ -54,6 +54,7 @@ public final class SnapshotCatalog {
     /** For each peer that has an offer, its request with the highest offset. */
     private final Map<NodeId, FetchSnapshot> furthest = new ConcurrentSkipListMap<>();
 
+    private final boolean hadOneAtStart;
     private @Nullable SnapshotMeta newest;
     private final FailingTasks.Task serving;
 
@@ -62,6 +63,7 @@ public final class SnapshotCatalog {
         this.group = group;
         this.storage = storage;
         this.newest = newest;
+        this.hadOneAtStart = newest != null;
         this.throttle = throttle;
         this.serving = group.failing().retriedTask();
         this.voiding = new DigestVoiding(group, storage);
@@ -80,6 +82,11 @@ public final class SnapshotCatalog {
     /** On the loop only. */
     public void adopted(SnapshotMeta snapshot) {
         newest = snapshot;
+    }
+
+    /** Whether this node has started from a snapshot, and so has not replayed the entries before it. */
+    public boolean hadOneAtStart() {
+        return hadOneAtStart;
     }
 
     /** The newest adopted snapshot, or null; on the loop only. */
