@@ -37,6 +37,7 @@ class ReplayAdviceTest {
     private static final Duration SILENCE = Duration.ofSeconds(20);
 
     private final SortedMap<NodeId, Throwable> stopped = new TreeMap<>();
+    private SnapshotPolicy snapshots = SnapshotPolicy.never();
 
     private static final class Strict extends Sum {
 
@@ -224,6 +225,7 @@ class ReplayAdviceTest {
 
     @Test
     void leaderThatHasAppliedItsWholeLogSendsThat() {
+        snapshots = SnapshotPolicy.defaults();
         var cluster = started(1, 1);
         submit(cluster, 0, 50);
         await(cluster, cluster.node(0).orElseThrow().admin().takeSnapshot());
@@ -239,6 +241,7 @@ class ReplayAdviceTest {
     /** If the leader sent its whole log, the new members would replay it differently, and outvote the leader. */
     @Test
     void snapshotKeepsThePastAlsoForMembersThatJoinLater() {
+        snapshots = SnapshotPolicy.defaults();
         var cluster = started(1, 2);
         submit(cluster, 0, 50);
         await(cluster, cluster.node(0).orElseThrow().admin().takeSnapshot());
@@ -364,7 +367,7 @@ class ReplayAdviceTest {
                         .newcomers(newcomerCount)
                         .seed(1)
                         .replicasMayDiffer()
-                        .snapshots(new SnapshotPolicy(Long.MAX_VALUE, Long.MAX_VALUE, 10_000))
+                        .snapshots(snapshots)
                         .disks(StorageSettings.defaults().withSegmentBytes(4096))
                         .settings(settings -> settings.digests(10_000)));
         cluster.onNodeFailure((node, isStart, cause) -> stopped.put(node, cause));
