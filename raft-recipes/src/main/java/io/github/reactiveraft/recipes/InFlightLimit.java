@@ -147,7 +147,10 @@ final class InFlightLimit {
             markSent(turn);
             return true;
         }
-        if (waiting.size() >= MOST_WAITING || waitingBytes + turn.bytes > MOST_WAITING_BYTES) {
+        // What the pace holds back waits in place of being sent, and takes no room from the others.
+        long unsentBytes = Math.max(0, MOST_SENT_BYTES - sentBytes);
+        if (waiting.size() + sentCount >= MOST_WAITING + MOST_SENT
+                || waitingBytes + turn.bytes > MOST_WAITING_BYTES + unsentBytes) {
             throw new RaftException.Overloaded(waiting.size() + " requests of " + waitingBytes
                     + " bytes are waiting in these recipes already: send less at a time");
         }
