@@ -253,13 +253,17 @@ class ReplayAdviceTest {
         assertAllHave(cluster, 55);
     }
 
-    @Test
-    void erasureKeepsThePastAlsoForMembersThatJoinLater() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void erasureKeepsThePastAlsoForMembersThatJoinLater(boolean isLeaderDeployed) {
+        snapshots = SnapshotPolicy.defaults();
         var cluster = started(1, 2);
         submit(cluster, 0, 50);
         await(cluster, cluster.node(0).orElseThrow().admin().erase(cluster.id(0)));
 
-        deploy(cluster, 0, Strict::new);
+        if (isLeaderDeployed) {
+            deploy(cluster, 0, Strict::new);
+        }
         List.of(1, 2).forEach(node -> start(cluster, node, Strict::new));
         changeMembers(cluster, Members.of("n1", "n2", "n3"));
 

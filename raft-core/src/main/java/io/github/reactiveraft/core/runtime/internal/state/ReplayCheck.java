@@ -26,7 +26,7 @@ public final class ReplayCheck {
     private static final String ADVICE = "Most likely this release changes what a logged command does, or digest()."
             + " Its files are kept. Start the release that ran here last, wherever this one is new, and use a feature."
             + " To roll back a member, start it when the others are ready with this release. If too few can confirm it,"
-            + " as after a crash, or for other causes, see docs/operate/divergence.md";
+            + " as after a crash, or if the release is the same, see docs/operate/divergence.md";
 
     private final boolean isOn;
     private final ReplayCoverage coverage;
