@@ -4,6 +4,7 @@ import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.api.Role;
 import io.github.reactiveraft.api.session.CloseHooks;
 import io.github.reactiveraft.tables.ServiceClient;
+import io.github.reactiveraft.tables.internal.client.ConsumerWorker;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,8 +20,9 @@ import org.springframework.context.SmartLifecycle;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.core.Ordered;
 import reactor.core.publisher.Mono;
+import reactor.util.context.Context;
 
-/** What happens when the shutdown begins, and what happens once the web server has finished its requests. */
+/** What happens when the shutdown begins, and what happens once requests and tasks have finished. */
 final class ShutdownListener implements ApplicationListener<ContextClosedEvent>, Ordered, SmartLifecycle {
 
     private static final Logger LOG = LoggerFactory.getLogger(ShutdownListener.class);
@@ -28,8 +30,11 @@ final class ShutdownListener implements ApplicationListener<ContextClosedEvent>,
     /** For running effects. It is short, because no other effect of their consumer begins meanwhile. */
     private static final Duration GRACE = Duration.ofSeconds(5);
 
-    /** After both phases of the web server, whose requests may wait for effects, and before that of the executors. */
-    private static final int PHASE = DEFAULT_PHASE - 4096;
+    /**
+     * After the web server and the executors, whose requests and tasks may wait for effects. Before the phase 0, in
+     * which plain lifecycle beans such as connection factories stop.
+     */
+    private static final int PHASE = 1;
 
     private final ConfigurableApplicationContext context;
     private final WatchShutdown watches;
@@ -78,8 +83,9 @@ final class ShutdownListener implements ApplicationListener<ContextClosedEvent>,
     @Override
     public void stop() {
         hasWorkersToStop = false;
+        Context unasked = ConsumerWorker.unasked(Context.empty());
         List<Mono<Void>> stops = new ArrayList<>();
-        watches.workers().forEach(worker -> stops.add(worker.stop(GRACE)));
+        watches.workers().forEach(worker -> stops.add(worker.stop(GRACE, unasked)));
         for (String name : context.getBeanNamesForType(ServiceClient.class, false, false)) {
             if (context.getBeanFactory().getSingleton(name) instanceof ServiceClient client) {
                 // A mock returns null.
@@ -88,7 +94,10 @@ final class ShutdownListener implements ApplicationListener<ContextClosedEvent>,
         }
         try {
             // Waits in real time, as a client's timeout may be virtual. Reactor refuses block() on some threads.
-            Mono.when(stops).toFuture().get(GRACE.plus(CloseHooks.LIMIT).toMillis(), TimeUnit.MILLISECONDS);
+            Mono.when(stops)
+                    .contextWrite(unasked)
+                    .toFuture()
+                    .get(GRACE.plus(CloseHooks.LIMIT).toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | TimeoutException failure) {

@@ -8,17 +8,21 @@ import io.github.reactiveraft.tables.Service;
 import io.github.reactiveraft.tables.ServiceClient;
 import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.EventListener;
+import org.springframework.core.task.AsyncTaskExecutor;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RestController;
 import reactor.core.Disposable;
@@ -96,6 +100,46 @@ class ConsumerShutdownTest extends ApplicationFixture {
         application.close();
 
         assertThat(response.block(LIMIT)).isEqualTo("200 sent");
+    }
+
+    @Test
+    void workersGoOnUntilTheExecutorsHaveFinishedTheirTasks() {
+        var application = start(node(1, 1) + " raft.warm-up=false", Everything.class, Mail.class, Checkout.class);
+        Checkout checkout = application.getBean(Checkout.class);
+        var executor = application.getBean("applicationTaskExecutor", AsyncTaskExecutor.class);
+        // The delay lets the earlier phases of the shutdown pass.
+        CompletableFuture<Optional<String>> task = executor.submitCompletable(() -> Mono.fromFuture(checkout.closing)
+                .doFirst(() -> checkout.arrived.complete(true))
+                .delayElement(Duration.ofSeconds(2))
+                .then(checkout.checkout())
+                .blockOptional(LIMIT));
+        assertThat(checkout.arrived).succeedsWithin(LIMIT);
+
+        application.close();
+
+        assertThat(task).succeedsWithin(LIMIT).isEqualTo(Optional.of("sent"));
+    }
+
+    /** An application may exit when its worker ends, which blocks for ever on the thread of the shutdown. */
+    @Test
+    void subscriptionOfAWorkerEndsOnlyWithItsClient() {
+        var application = start(node(1, 1) + " raft.warm-up=false", Least.class, Mail.class);
+        var node = nodeOf(application);
+        Thread closing = Thread.currentThread();
+        CompletableFuture<Boolean> isOnClosingThread = application
+                .getBean(ServiceClient.class)
+                .consume(MAILER, delivery -> Mono.empty())
+                .then(Mono.fromSupplier(() -> closing.equals(Thread.currentThread())))
+                .toFuture();
+        AtomicBoolean hasEndedWithTheBeans = new AtomicBoolean(true);
+        var beans = (DefaultListableBeanFactory) application.getBeanFactory();
+        beans.registerDisposableBean("last", () -> hasEndedWithTheBeans.set(isOnClosingThread.isDone()));
+
+        application.close();
+
+        assertThat(hasEndedWithTheBeans).isFalse();
+        assertThat(node.status().hasEnded()).isTrue();
+        assertThat(isOnClosingThread).succeedsWithin(LIMIT).isEqualTo(false);
     }
 
     @Test

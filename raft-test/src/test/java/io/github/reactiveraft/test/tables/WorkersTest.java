@@ -100,6 +100,19 @@ class WorkersTest {
     }
 
     @Test
+    void effectThatClosesItsOwnClientDoesNotWaitForItself() {
+        site.orderFor("ann");
+        var raft = site.cluster.backgroundClient("w1");
+
+        ServiceClient.of(raft, site.cluster.scheduler())
+                .consume(PAYMENTS, 8, delivery -> raft.close().then(Mono.defer(() -> pay(delivery, 0))))
+                .subscribe();
+        site.advance(2_000);
+
+        assertThat(paid).containsExactly(1);
+    }
+
+    @Test
     void stopAlsoReachesTheWorkersOfAnotherServiceClientOfTheSameClient() {
         site.orderFor("ann");
         var raft = site.cluster.backgroundClient("w1");

@@ -39,6 +39,7 @@ import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 import reactor.core.scheduler.Scheduler;
 import reactor.util.context.Context;
+import reactor.util.context.ContextView;
 
 /** Works for a durable consumer: takes its lease with some events, runs their effects, and acknowledges them. */
 public final class ConsumerWorker<E> implements Supplier<Mono<Void>> {
@@ -57,6 +58,8 @@ public final class ConsumerWorker<E> implements Supplier<Mono<Void>> {
 
     private static final String HANDOVER_CAUSE =
             BuiltIn.Failed.HOLDS_UP_HANDOVER + " of its consumer waits until this effect returns, or its process ends";
+    private static final Object UNASKED = new Object();
+
     private static final Duration LONGEST_GRACE = Duration.ofDays(365);
 
     /** The events in a first page. A claim returns as many, so this number is known to fit the cluster's limits. */
@@ -82,8 +85,12 @@ public final class ConsumerWorker<E> implements Supplier<Mono<Void>> {
     private final Sinks.Empty<Void> awaited = Sinks.empty();
 
     private final Sinks.Empty<Void> finished = Sinks.empty();
+    /** The subscriber has cancelled, or the client closes. */
+    private final Sinks.Empty<Void> dismissed = Sinks.empty();
+
     private final AtomicInteger partCount = new AtomicInteger();
     private volatile boolean isStopping;
+    private volatile boolean isStopUnasked;
     private volatile boolean mayAcknowledge = true;
     private volatile String lastProblem = "";
     private volatile boolean hasToldLevel;
@@ -127,22 +134,45 @@ public final class ConsumerWorker<E> implements Supplier<Mono<Void>> {
         return Mono.create(sink -> {
             calls.runningEffects.workers.add(this);
             Disposable hook = Objects.requireNonNullElse(calls.raft.delayCloseFor(this), Disposables.disposed());
-            finished.asMono().subscribe(null, null, () -> {
-                hook.dispose();
-                calls.runningEffects.workers.remove(this);
-            });
+            finished.asMono()
+                    .doOnSuccess(none -> calls.runningEffects.workers.remove(this))
+                    .then(Mono.defer(() -> isStopUnasked ? dismissed.asMono() : Mono.empty()))
+                    .subscribe(null, null, hook::dispose);
             Mono<Void> work = track(lostErrors.noticedDuring(work()));
             AtomicBoolean isCancelled = new AtomicBoolean();
             sink.onCancel(() -> {
                 isCancelled.set(true);
                 abandon();
+                signal(dismissed);
             });
             work.then(Mono.defer(this::awaitHandOver))
+                    .then(Mono.defer(() -> isStopUnasked ? noticeClose() : Mono.empty()))
                     .doOnError(failure -> isCancelled.get(), this::report)
                     .onErrorComplete(failure -> isCancelled.get())
                     .contextWrite(Context.of(sink.contextView()).put(ConsumerWorker.class, true))
                     .subscribe(null, sink::error, sink::success);
         });
+    }
+
+    /** Takes as long as for a worker that polls, so the subscriber's code does not run within the close. */
+    private Mono<Void> noticeClose() {
+        return dismissed.asMono().then(Mono.delay(POLL, calls.timers)).then();
+    }
+
+    /**
+     * Marks a stop that a framework makes on its own. The application may take the end of a worker for a failure, so
+     * its subscription then lasts until it is cancelled, or until the client closes.
+     */
+    public static Context unasked(Context stop) {
+        return stop.put(UNASKED, true);
+    }
+
+    /** Like {@link #stop(Duration)}, with a context that may be marked as {@link #unasked}. */
+    public Mono<Void> stop(Duration grace, ContextView caller) {
+        if (!isStopping && caller.hasKey(UNASKED)) {
+            isStopUnasked = true;
+        }
+        return stop(grace);
     }
 
     /** Whether this worker uses the same node or client as the given calls, through whichever {@code ServiceClient}. */
@@ -151,7 +181,7 @@ public final class ConsumerWorker<E> implements Supplier<Mono<Void>> {
     }
 
     /** Begins to stop at once. The result completes when the worker has handed over, or soon after the grace. */
-    public Mono<Void> stop(Duration grace) {
+    Mono<Void> stop(Duration grace) {
         isStopping = true;
         signal(stopping);
         Mono<Void> late = Mono.delay(grace.compareTo(LONGEST_GRACE) < 0 ? grace : LONGEST_GRACE, calls.timers)
@@ -180,7 +210,14 @@ public final class ConsumerWorker<E> implements Supplier<Mono<Void>> {
         if (!isStopping) {
             abandon();
         }
-        return awaitHandOver();
+        signal(dismissed);
+        return Mono.deferContextual(closer -> isOwnEffect(closer) ? Mono.empty() : awaitHandOver());
+    }
+
+    /** An effect that closes its own client would wait for itself. */
+    private boolean isOwnEffect(ContextView caller) {
+        EffectContext running = caller.getOrDefault(EffectContext.class, EffectThreads.ofThisThread());
+        return running != null && unreturned.contains(running.id());
     }
 
     /** Completes when a stopping worker has handed over or run out of time; at once if the worker is not stopping. */

@@ -116,9 +116,9 @@ public final class ShardRouter {
 
     /** Stops the workers of the consumers whose names are meant. */
     public Mono<Void> stopWorkers(Predicate<String> isMeant, Duration grace) {
-        return Mono.defer(() -> Mono.when(workers()
+        return Mono.deferContextual(caller -> Mono.when(workers()
                 .filter(worker -> isMeant.test(worker.consumer.name()))
-                .map(worker -> worker.stop(grace))
+                .map(worker -> worker.stop(grace, caller))
                 .toList()));
     }
 
