@@ -8,6 +8,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.github.reactiveraft.api.Codec;
+import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.SnapshotPolicy;
 import io.github.reactiveraft.tables.Command;
 import io.github.reactiveraft.tables.Default;
@@ -20,6 +21,7 @@ import io.github.reactiveraft.tables.StoredAs;
 import io.github.reactiveraft.test.RaftCluster;
 import io.github.reactiveraft.test.RaftClusters;
 import io.github.reactiveraft.test.Seeds;
+import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Collections;
@@ -130,6 +132,32 @@ class SortedSetTest {
         assertThat(Immutables.withSorted(own, new Reversed(2)))
                 .containsExactly(new Reversed(1), new Reversed(2), new Reversed(3));
         assertThat(Immutables.withoutSorted(own, new Reversed(2))).containsExactly(new Reversed(1), new Reversed(3));
+    }
+
+    record Prices(SortedSet<BigDecimal> all) {}
+
+    record Square(BigDecimal number) implements Command<Integer> {}
+
+    @Seeds(1)
+    void elementThatCannotBeStoredRejectsItsCommand(RaftClusters clusters) {
+        RecordMachine squares = RecordMachine.of(Prices.class, new Prices(Collections.emptySortedSet()))
+                .command(Square.class, (square, context) -> {
+                    BigDecimal price = square.number().pow(2);
+                    SortedSet<BigDecimal> all =
+                            Immutables.withSorted(context.state().all(), price);
+                    context.update(new Prices(Immutables.withSorted(all, price.negate())));
+                    return context.state().all().size();
+                })
+                .build();
+        RecordClient prices =
+                RecordClient.of(clusters.simulated(squares::machine).client("c1"));
+
+        for (int n = 1; n <= 2; n++) {
+            assertThatThrownBy(() ->
+                            prices.submit(new Square(new BigDecimal("1e-700"))).block())
+                    .isInstanceOf(RaftException.Rejected.class);
+            assertThat(prices.submit(new Square(BigDecimal.valueOf(n))).block()).isEqualTo(2 * n);
+        }
     }
 
     record Tagged<T>(T tag) {}

@@ -3,6 +3,7 @@ package io.github.reactiveraft.tables.internal.json;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.SortedSet;
+import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePSet;
 
 /** An immutable set in the order of a table's keys. Its subsets are copies, and not views. */
@@ -16,20 +17,26 @@ public final class FrozenSortedSet<E> extends FrozenSet<E> implements SortedSet<
     /** A copy of any sorted set with one more element, in the order in which it is stored. */
     public static <E> SortedSet<E> plus(SortedSet<E> set, E element) {
         if (set instanceof FrozenSortedSet<E> frozen) {
-            return new FrozenSortedSet<>(frozen.map()
+            return frozen.map()
                     .with(element, true)
-                    .orElseThrow(
-                            () -> new InvalidValueException("an element of a SortedSet, or a part of it, is null")));
+                    .<SortedSet<E>>map(FrozenSortedSet::new)
+                    .orElseGet(() -> TreePSet.<E>from(new KeyOrder(frozen.map().order()), set)
+                            .plus(element));
         }
         return inKeyOrder(set).plus(element);
     }
 
     private static <E> TreePSet<E> inKeyOrder(SortedSet<E> set) {
-        return set.comparator() instanceof KeyOrder ? TreePSet.fromSortedSet(set) : TreePSet.from(new KeyOrder(), set);
+        return set.comparator() instanceof KeyOrder
+                ? TreePSet.fromSortedSet(set)
+                : TreePSet.from(new KeyOrder(KeyOrder::keyByClass), set);
     }
 
-    /** The order for a set that was never stored. It takes the key type from the elements, as no schema tells it. */
-    private static final class KeyOrder implements Comparator<Object> {
+    /**
+     * The order for a set that was never stored. Elements that cannot be stored come last: a handler must not fail for
+     * them, because that stops the node. The check of the new state rejects the command instead.
+     */
+    private record KeyOrder(FrozenMap.Order keys) implements Comparator<Object> {
 
         private static final ClassValue<KeyFormat> FORMATS = new ClassValue<>() {
             @Override
@@ -51,9 +58,26 @@ public final class FrozenSortedSet<E> extends FrozenSet<E> implements SortedSet<
             if (one == other) {
                 return 0;
             }
-            KeyFormat keys =
-                    FORMATS.get(one instanceof Enum<?> constant ? constant.getDeclaringClass() : one.getClass());
-            return Arrays.compareUnsigned(keys.encode(one), keys.encode(other));
+            byte[] first = keyOrNull(one);
+            byte[] second = keyOrNull(other);
+            if (first == null) {
+                return second == null ? one.toString().compareTo(other.toString()) : 1;
+            }
+            return second == null ? -1 : Arrays.compareUnsigned(first, second);
+        }
+
+        private byte @Nullable [] keyOrNull(Object element) {
+            try {
+                return keys.sortKey(element);
+            } catch (InvalidValueException cannotBeStored) {
+                return null;
+            }
+        }
+
+        /** Takes the key type from the element, as no schema tells it. */
+        static byte[] keyByClass(Object element) {
+            return FORMATS.get(element instanceof Enum<?> constant ? constant.getDeclaringClass() : element.getClass())
+                    .encode(element);
         }
     }
 
