@@ -17,10 +17,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
 
 /** What the command line does for a record machine. */
 @Tag("slow")
@@ -38,11 +40,13 @@ class RecordMachineCommandsTest extends HostFixture {
     // snippet: rows
     record Line(String key, Lot value) {}
 
-    record Page(int number) implements Query<List<Line>> {}
+    record LinesAfter(Optional<String> key) implements Query<List<Line>> {}
 
-    static List<Line> page(Page page, State state) {
+    static List<Line> linesAfter(LinesAfter after, State state) {
         return state.lots().entrySet().stream()
-                .skip(page.number() * 1_000L)
+                .filter(lot ->
+                        after.key().map(key -> lot.getKey().compareTo(key) > 0).orElse(true))
+                .sorted(Map.Entry.comparingByKey())
                 .limit(1_000)
                 .map(lot -> new Line(lot.getKey(), lot.getValue()))
                 .toList();
@@ -52,9 +56,11 @@ class RecordMachineCommandsTest extends HostFixture {
         Codec<Line> json = JsonCodec.of(Line.class);
         Files.write(
                 file,
-                Flux.range(0, Integer.MAX_VALUE)
-                        .concatMap(number -> client.read(new Page(number)))
-                        .takeUntil(List::isEmpty)
+                client.read(new LinesAfter(Optional.empty()))
+                        .expand(page -> page.isEmpty()
+                                ? Mono.empty()
+                                : client.read(new LinesAfter(
+                                        Optional.of(page.get(page.size() - 1).key()))))
                         .flatMapIterable(page -> page)
                         .map(line -> new String(json.encode(line), StandardCharsets.UTF_8))
                         .toIterable());
@@ -69,7 +75,7 @@ class RecordMachineCommandsTest extends HostFixture {
             .voidCommand(
                     Grow.class,
                     (grow, context) -> context.update(new State(Map.of("a", new Lot("x".repeat(grow.length()), 1)))))
-            .query(Page.class, RecordMachineCommandsTest::page)
+            .query(LinesAfter.class, RecordMachineCommandsTest::linesAfter)
             .build();
 
     private static final Service SERVICE = Service.named("auction")
