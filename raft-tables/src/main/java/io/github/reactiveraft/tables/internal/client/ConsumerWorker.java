@@ -94,6 +94,7 @@ public final class ConsumerWorker<E> implements Supplier<Mono<Void>> {
     private volatile boolean mayAcknowledge = true;
     private volatile String lastProblem = "";
     private volatile boolean hasToldLevel;
+    private volatile boolean hasLetOthersClaim;
 
     /** The latest lease under which effects have run in parallel. */
     private volatile @Nullable ConsumerLease latest;
@@ -261,11 +262,12 @@ public final class ConsumerWorker<E> implements Supplier<Mono<Void>> {
 
     private Mono<Void> work() {
         Mono<BuiltIn.Backlog> claimable = readOwn(new BuiltIn.GetBacklog(consumer.name()))
+                .doOnNext(backlog -> hasLetOthersClaim = hasLetOthersClaim && !backlog.leased())
                 .flatMap(backlog -> backlog.waiting() == 0
                         ? awaitEvent(backlog).map(emitted -> backlog)
                         : backlog.leased() && toSucceed() == null
                                 ? pause(POLL).then(Mono.empty())
-                                : Mono.just(backlog));
+                                : letOthersClaimFirst(backlog));
         return Mono.firstWithSignal(stopping().then(Mono.empty()), claimable)
                 .flatMap(this::claim)
                 .onErrorResume(
@@ -275,6 +277,15 @@ public final class ConsumerWorker<E> implements Supplier<Mono<Void>> {
                 .repeat(() -> !isStopping)
                 .onErrorComplete(RaftException.Closed.class)
                 .then();
+    }
+
+    /**
+     * A worker cannot repeat a call of its own that still hangs from an expired lease, but another process can. So it
+     * waits once before it claims a free lease, and is empty then.
+     */
+    private Mono<BuiltIn.Backlog> letOthersClaimFirst(BuiltIn.Backlog backlog) {
+        hasLetOthersClaim = !hasLetOthersClaim && !backlog.leased() && !unreturned.isEmpty();
+        return hasLetOthersClaim ? pause(ConsumerLease.GRACE).then(Mono.empty()) : Mono.just(backlog);
     }
 
     /** Also a rejection: the consumer may be new, and the member that answers may have the former release. */
