@@ -112,6 +112,45 @@ class WorkersChaosTest {
         assertThat(unpaid).isEmpty();
     }
 
+    /** One fault of the network makes a call hang, and keeps the cluster away for longer than a lease. */
+    @Seeds(2)
+    void healthyProcessTakesOverAfterAnOutage(RaftClusters clusters) {
+        RandomGenerator random = new SplittableRandom(clusters.seed());
+        Payouts site = siteOn(clusters);
+        DurableConsumer<Charge> consumer =
+                random.nextBoolean() ? PAYMENTS : DurableConsumer.of("payments", Charge.class);
+        List<Integer> paid = new ArrayList<>();
+        site.orderFor("ann", "ann");
+        site.client("stuck")
+                .consume(
+                        consumer,
+                        delivery -> DurableConsumer.blocking(() -> {
+                            site.cluster.spend(Duration.ofHours(1));
+                            return true;
+                        }))
+                .subscribe();
+        site.advance(random.nextInt(1_000, 2_000));
+        site.client("healthy")
+                .consume(
+                        consumer,
+                        delivery -> Mono.just(paid.add(delivery.event().number())))
+                .subscribe();
+        site.advance(random.nextInt(2_000));
+
+        site.cluster.nodes().forEach(site.cluster::isolate);
+        site.advance(random.nextInt(15_000, 60_000));
+        site.cluster.heal();
+        site.advance(30_000);
+
+        assertThat(paid).containsExactly(1, 2);
+    }
+
+    @Tag("sweep")
+    @Seeds(50)
+    void healthyProcessTakesOverAfterAnOutageWithManySeeds(RaftClusters clusters) {
+        healthyProcessTakesOverAfterAnOutage(clusters);
+    }
+
     @Tag("sweep")
     @Seeds(50)
     void brokenProcessGivesWayWithManySeeds(RaftClusters clusters) {

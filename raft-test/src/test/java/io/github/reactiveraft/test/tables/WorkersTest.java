@@ -292,26 +292,6 @@ class WorkersTest {
         assertThat(paid).startsWith(3, 1).endsWith(2);
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {15_000, 15_300, 15_600, 25_000})
-    void healthyProcessTakesOverFromAHangingCallAfterAnOutage(int outageMillis) {
-        DurableConsumer<Charge> serial = DurableConsumer.of("payments", Charge.class);
-        site.orderFor("ann", "bob");
-        for (String name : List.of("w1", "w2")) {
-            site.client(name)
-                    .consume(serial, delivery -> hangOnce(delivery, 3_600))
-                    .subscribe();
-            site.advance(1_400);
-        }
-
-        site.cluster.nodes().forEach(site.cluster::isolate);
-        site.advance(outageMillis);
-        site.cluster.heal();
-        site.advance(30_000);
-
-        assertThat(paid).containsExactly(1, 2);
-    }
-
     @Test
     void workerThatOnlyFailsKeepsItsLeaseWhileACallHangs() {
         site.orderFor("ann", "bob", "eve");
