@@ -2,14 +2,18 @@ package io.github.reactiveraft.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.reactiveraft.processes.ChildProcess;
 import io.github.reactiveraft.tables.Default;
 import io.github.reactiveraft.tables.Service;
 import io.github.reactiveraft.tables.Table;
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.Period;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -33,11 +37,14 @@ class TableDialectsTest extends HostFixture {
 
     record Reading(BigDecimal value, Optional<LocalDate> day) {}
 
+    record Size(double real, BigDecimal exact) {}
+
     record Word(Optional<List<String>> forms, Optional<String> use, Optional<Period> age) {}
 
     private static final Service SERVICE = Service.named("crm")
             .table(Table.of("customers", Long.class, Customer.class))
             .table(Table.of("readings", Long.class, Reading.class))
+            .table(Table.of("sizes", Long.class, Size.class))
             .table(Table.of("words", String.class, Word.class))
             .build();
 
@@ -99,15 +106,69 @@ class TableDialectsTest extends HostFixture {
     }
 
     @Test
-    void pipeThatIsTooLongForTheMemoryIsCheckedAndWrittenWhole() {
-        String memo = "m".repeat(100_000);
+    void pipeThatIsTooLongForTheHeapIsCheckedAndWrittenWhole() throws IOException {
+        Path noDirectory = Files.createFile(root.resolve("file"));
+        String memo = "\u0141".repeat(10_000);
         String csv = "key,name,note,memo\n0,a,\"\",m\n"
-                + IntStream.range(1, 100)
-                        .mapToObj(n -> n + ",a,b," + memo + "\n")
+                + IntStream.range(1, 1_000)
+                        .mapToObj(n -> n + ",a" + n + ",b," + memo + "\n")
                         .collect(Collectors.joining());
 
-        assertThat(load(csv + "100,a,,m\n", "--ignore-column memo").failed(2)).contains("line 102 a bare");
-        assertThat(load(csv, "--ignore-column memo").done()).contains("100 inserted");
+        assertThat(pipe(csv + "1000,a,,m\n", root, 2)).contains("line 1002 a bare");
+        assertThat(pipe(csv, noDirectory, 2)).contains("temporary directory", "--spreadsheet");
+        assertThat(raft("table export customers").done()).isEmpty();
+        assertThat(pipe(HEADER + "0,a,,\n", noDirectory, 0)).contains("1 inserted");
+        assertThat(pipe(csv, root, 0)).contains("999 inserted");
+        assertThat(row(999)).contains("a999");
+    }
+
+    /** What an import with a small heap prints. */
+    private String pipe(String rows, Path temporary, int exitCode) throws IOException {
+        List<String> arguments = new ArrayList<>(List.of(
+                "-Djava.io.tmpdir=" + temporary,
+                "-cp",
+                System.getProperty("java.class.path"),
+                RaftApp.class.getName()));
+        String line = "table import customers - --ignore-column memo --cluster shop --timeout 60s --seeds ";
+        arguments.addAll(List.of((line + address(1)).split(" ", -1)));
+        Process running = new ProcessBuilder(ChildProcess.java("32m", arguments))
+                .redirectInput(Files.writeString(root.resolve("rows"), rows).toFile())
+                .redirectErrorStream(true)
+                .start();
+        try {
+            String printed = new String(running.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            assertThat(running.onExit().join().exitValue()).as(printed).isEqualTo(exitCode);
+            return printed;
+        } finally {
+            running.destroyForcibly();
+        }
+    }
+
+    @Test
+    void exportHasNoExponentThatASpreadsheetWouldRoundTo() {
+        String rows = """
+                key,real,exact
+                1,1.23456789E7,1.2340E-7
+                2,-9.8765432101E10,0E-8
+                3,1.0E-4,1.5E+3
+                4,1.2345E300,1.2345E-20
+                5,1.2345678901234567E7,12.50
+                """;
+        raft("table import sizes - --plain", rows).done();
+
+        String points = raft("table export sizes --format csv").done();
+        String commas = raft("table export sizes --decimal-separator ,").done();
+
+        assertThat(points.lines().skip(1))
+                .containsExactly(
+                        "1,0.00000012340,12345678.9,",
+                        "2,0.00000000,-98765432101,",
+                        "3,'1.5E+3,0.0001,",
+                        "4,'1.2345E-20,'1.2345E300,",
+                        "5,12.50,'1.2345678901234567E7,");
+        assertThat(raft("table import sizes -", points).done()).contains("5 already there");
+        assertThat(raft("table import sizes - --decimal-separator ,", commas).done())
+                .contains("5 already there");
     }
 
     @Test

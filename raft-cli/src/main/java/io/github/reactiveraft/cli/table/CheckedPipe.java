@@ -1,31 +1,38 @@
 package io.github.reactiveraft.cli.table;
 
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.Reader;
-import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayDeque;
+import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Passes on a text that can be read only once, but no character whose meaning depends on a dialect that the rest may
- * still put in doubt. At the first such character, it checks all the rest, which it keeps in memory, and beyond a limit
- * in a temporary file.
+ * still put in doubt. At the first such character, it checks all the rest. It keeps that in an eighth of the heap, and
+ * only beyond that in a temporary file, because a container may have no directory for one.
  */
 final class CheckedPipe extends Reader {
 
-    private static final int BUFFER_CHARS = 32 << 10;
+    /** {@link DataOutputStream#writeUTF} takes 65,535 bytes, and needs up to 3 for a character. */
+    private static final int PIECE_CHARS = 16 << 10;
 
-    /** A short input needs no temporary directory, which a container may lack. */
-    private static final int MEMORY_CHARS = 8 << 20;
+    /** What a piece takes besides its characters. A slow pipe gives many short ones. */
+    private static final int STRING_BYTES = 64;
 
     private final Reader source;
     private final DialectCheck check;
-    private @Nullable CharBuffer kept;
+    private final char[] buffer = new char[PIECE_CHARS];
+    private final Queue<String> kept = new ArrayDeque<>();
     private @Nullable FileChannel rest;
+    private boolean isAllChecked;
+    private String piece = "";
+    private int position;
 
     CheckedPipe(Reader source, DialectCheck check) {
         this.source = source;
@@ -34,47 +41,48 @@ final class CheckedPipe extends Reader {
 
     @Override
     public int read(char[] text, int offset, int length) throws IOException {
-        if (kept != null) {
-            int count = kept.read(CharBuffer.wrap(text, offset, length));
-            return count < 0 && rest != null ? readRest(rest, text, offset, length) : count;
-        }
-        int count = readChecked(text, offset, length);
-        if (count > 0 && check.mayDiffer()) {
-            keepRest();
-        }
-        return count;
-    }
-
-    private int readChecked(char[] text, int offset, int length) throws IOException {
-        int count = source.read(text, offset, length);
-        if (count < 0) {
-            check.finish();
-        } else {
-            check.accept(text, offset, count);
-        }
-        return count;
-    }
-
-    /** Checks the rest, and stores it as raw chars, because no encoding could hold the mark for invalid bytes. */
-    private void keepRest() throws IOException {
-        StringBuilder first = new StringBuilder();
-        char[] text = new char[BUFFER_CHARS];
-        for (int count = readChecked(text, 0, text.length); count >= 0; count = readChecked(text, 0, text.length)) {
-            if (first.length() < MEMORY_CHARS) {
-                first.append(text, 0, count);
-            } else {
-                store(text, count);
+        if (position == piece.length()) {
+            piece = isAllChecked ? nextKept() : nextChecked();
+            position = 0;
+            if (!isAllChecked && check.mayDiffer()) {
+                keepRest();
             }
         }
-        kept = CharBuffer.wrap(first);
+        int count = Math.min(length, piece.length() - position);
+        piece.getChars(position, position + count, text, offset);
+        position += count;
+        return piece.isEmpty() ? -1 : count;
+    }
+
+    /** Empty at the end. */
+    private String nextChecked() throws IOException {
+        int count = source.read(buffer);
+        isAllChecked = count < 0;
+        if (isAllChecked) {
+            check.finish();
+            return "";
+        }
+        check.accept(buffer, 0, count);
+        return new String(buffer, 0, count);
+    }
+
+    private void keepRest() throws IOException {
+        long freeBytes = Runtime.getRuntime().maxMemory() / 8;
+        for (String next = nextChecked(); !next.isEmpty(); next = nextChecked()) {
+            freeBytes -= STRING_BYTES + Character.BYTES * (long) next.length();
+            if (freeBytes >= 0) {
+                kept.add(next);
+            } else {
+                store(next);
+            }
+        }
         if (rest != null) {
             rest.position(0);
         }
     }
 
-    private void store(char[] text, int count) {
-        ByteBuffer bytes = ByteBuffer.allocate(Character.BYTES * count);
-        bytes.asCharBuffer().put(text, 0, count);
+    /** Unlike a charset, this encoding holds the mark for invalid bytes. */
+    private void store(String text) {
         try {
             if (rest == null) {
                 rest = FileChannel.open(
@@ -83,9 +91,7 @@ final class CheckedPipe extends Reader {
                         StandardOpenOption.WRITE,
                         StandardOpenOption.DELETE_ON_CLOSE);
             }
-            while (bytes.hasRemaining()) {
-                rest.write(bytes);
-            }
+            new DataOutputStream(Channels.newOutputStream(rest)).writeUTF(text);
         } catch (IOException failed) {
             throw new IllegalArgumentException(
                     "The rest of the pipe cannot be kept in the temporary directory (" + failed
@@ -95,11 +101,14 @@ final class CheckedPipe extends Reader {
         }
     }
 
-    private static int readRest(FileChannel file, char[] text, int offset, int length) throws IOException {
-        byte[] bytes = Channels.newInputStream(file).readNBytes(Character.BYTES * Math.min(length, BUFFER_CHARS));
-        int count = bytes.length / Character.BYTES;
-        ByteBuffer.wrap(bytes).asCharBuffer().get(text, offset, count);
-        return count == 0 && length > 0 ? -1 : count;
+    /** Empty at the end. */
+    private String nextKept() throws IOException {
+        if (!kept.isEmpty()) {
+            return kept.remove();
+        }
+        return rest == null || rest.position() == rest.size()
+                ? ""
+                : new DataInputStream(Channels.newInputStream(rest)).readUTF();
     }
 
     @Override

@@ -79,6 +79,8 @@ final class CsvRecords implements Records {
                 throw ofText;
             } else if (malformed.getCause() instanceof UncheckedIOException ofText) {
                 throw ofText;
+            } else if (malformed.getCause() instanceof Error ofJvm) {
+                throw ofJvm;
             }
             // The parser counts its lines from the header, so its own message would mislead.
             throw new IllegalArgumentException(

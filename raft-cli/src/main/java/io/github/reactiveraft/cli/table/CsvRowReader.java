@@ -37,7 +37,7 @@ final class CsvRowReader implements RowReader {
         this.cells = new Cells(table.types(), options, layout.isExported(), isPointUsual);
         this.isPadded = !isOfDatabase && layout.isPadded();
         this.needsAllCells = overwrites || isOfDatabase;
-        this.check = isOfDatabase || options.isSpreadsheet ? null : new DialectCheck(layout, columns);
+        this.check = isOfDatabase || options.isSpreadsheet ? null : new DialectCheck(layout, columns, table);
         input.skip(layout.offset());
         if (options.format == RowFormat.text) {
             String nullText = Objects.requireNonNullElse(options.nullText, CopyText.NULL);

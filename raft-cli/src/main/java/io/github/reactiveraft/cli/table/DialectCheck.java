@@ -15,7 +15,8 @@ final class DialectCheck {
     private final CsvLayout layout;
     private final char separator;
 
-    // The positions of the cells that the table gets, and of those among them that can be empty texts.
+    // The positions of the cells that the table gets, and of those among them that can be empty texts. A field
+    // whose default is the empty text is in neither of the latter, because an empty cell gives it that in each dialect.
     private final BitSet used = new BitSet();
     private final BitSet requiredTexts = new BitSet();
     private final BitSet optionalTexts = new BitSet();
@@ -49,13 +50,13 @@ final class DialectCheck {
     /** Whether a required text has a bare empty cell, which is NULL to a database. */
     private boolean hasLostNull;
 
-    /** Whether a backslash, or a quote between tabs, means something else in COPY's text format. */
-    private boolean hasEscape;
+    /**
+     * Whether a row is another one if NULL is {@code \N}. An optional text's empty cell is then an empty text, and a
+     * backslash, or a quote between tabs, means something else in COPY's text format.
+     */
+    private boolean dependsOnNullCell;
 
-    /** Whether an optional text has an empty cell. That is an empty text if NULL is {@code \N}. */
-    private boolean hasDefaultedText;
-
-    DialectCheck(CsvLayout layout, CsvColumns columns) {
+    DialectCheck(CsvLayout layout, CsvColumns columns, TableShape table) {
         this.layout = layout;
         this.separator = layout.separator();
         this.line = layout.line();
@@ -63,7 +64,7 @@ final class DialectCheck {
         this.isInHeader = layout.isInFile();
         columns.positions().forEach((column, at) -> {
             used.set(at);
-            if (Cells.hasEmptyValue(column.type())) {
+            if (Cells.hasEmptyValue(column.type()) && !table.hasEmptyDefault(column)) {
                 (column.isRequired() ? requiredTexts : optionalTexts).set(at);
             }
         });
@@ -85,9 +86,14 @@ final class DialectCheck {
         accept('\n');
     }
 
-    /** Whether a character so far may mean something else to a database than to a spreadsheet. */
+    /** Whether a sign may still refuse the text so far. Each refusal needs one of these two conditions. */
     boolean mayDiffer() {
-        return hasEscape || hasLostNull || lostEmptyTextLine > 0;
+        return dependsOnNullCell || dependsOnQuotes();
+    }
+
+    /** Whether a row is another one if only a bare empty cell is NULL. */
+    private boolean dependsOnQuotes() {
+        return hasLostNull || lostEmptyTextLine > 0;
     }
 
     /** The first line in which {@code ""} gives an optional field its default; 0 if there is none. */
@@ -106,7 +112,7 @@ final class DialectCheck {
         if (next == '"' && (cell.isEmpty() || cell.charAt(0) == '"')) {
             isInQuotes = !isInQuotes;
         }
-        hasEscape |= (next == '\\' && !isInQuotes && used.get(position)) || (next == '"' && separator == '\t');
+        dependsOnNullCell |= (next == '\\' && !isInQuotes && used.get(position)) || (next == '"' && separator == '\t');
         if (!isInQuotes && (next == separator || isLineEnd)) {
             endCell();
         } else if (cell.length() < 3) {
@@ -147,13 +153,13 @@ final class DialectCheck {
     }
 
     private void requireNoDoubt() {
-        if (nullLine > 0 && (hasEscape || hasDefaultedText)) {
+        if (nullLine > 0 && dependsOnNullCell) {
             throw new IllegalArgumentException(
                     "Line " + nullLine + " has the cell \\N, which databases write for NULL: add "
                             + "--format text for the text format of PostgreSQL's COPY, --null '\\N' for CSV with such cells, "
                             + "or --spreadsheet if it is a text");
         }
-        if (quotedEmptyLine > 0 && bareEmptyLine > 0 && (lostEmptyTextLine > 0 || hasLostNull)) {
+        if (quotedEmptyLine > 0 && bareEmptyLine > 0 && dependsOnQuotes()) {
             throw new IllegalArgumentException(
                     "Line " + quotedEmptyLine + " has the cell \"\", and line " + bareEmptyLine
                             + " a bare empty cell: add --plain if the first is an empty text and the second NULL, as in "
@@ -167,7 +173,7 @@ final class DialectCheck {
             bareEmptyLine = bareEmptyLine == 0 && rowHasBareEmpty ? rowLine : bareEmptyLine;
             lostEmptyTextLine = lostEmptyTextLine == 0 && rowLosesEmptyText ? rowLine : lostEmptyTextLine;
             hasLostNull |= rowLosesNull;
-            hasDefaultedText |= rowHasDefaultedText;
+            dependsOnNullCell |= rowHasDefaultedText;
         }
         rowLosesEmptyText = false;
         rowLosesNull = false;

@@ -69,7 +69,9 @@ final class SpreadsheetCells implements CellWriter {
             return mayBeEmpty || isDate || column.equals(Column.EXPIRY) ? text : SpreadsheetText.guard(text);
         }
         String text = new String(json, UTF_8);
-        return json[0] == '-' || Character.isDigit(json[0]) ? number(text) : text;
+        return json[0] == '-' || Character.isDigit(json[0])
+                ? number(SpreadsheetText.withoutExponent(text, column.type().equals("BigDecimal")))
+                : text;
     }
 
     private String number(String text) {

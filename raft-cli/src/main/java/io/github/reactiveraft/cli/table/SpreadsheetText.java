@@ -50,12 +50,29 @@ final class SpreadsheetText {
     }
 
     /**
+     * A spreadsheet shows and saves only three digits of a number with an exponent. This gives the same value in plain
+     * digits if a spreadsheet keeps so many, and otherwise the number as it is.
+     *
+     * @param keepsScale whether 1.50 is another value than 1.5, and 1E+3 than 1000
+     */
+    static String withoutExponent(String number, boolean keepsScale) {
+        if (!number.contains("E")) {
+            return number;
+        }
+        BigDecimal value = keepsScale ? new BigDecimal(number) : new BigDecimal(number).stripTrailingZeros();
+        String plain = value.toPlainString();
+        boolean fits = plain.chars().filter(Character::isDigit).count() <= EXACT_DIGITS;
+        return fits && !(keepsScale && value.scale() < 0) ? plain : number;
+    }
+
+    /**
      * For a number that a spreadsheet would round.
      *
      * @param mayHaveDecimalCommas whether the file is for a spreadsheet that may take 1.234 for a whole number
      */
     static String guardNumber(String number, boolean mayHaveDecimalCommas) {
-        boolean isRounded = number.length() > EXACT_DIGITS && new BigDecimal(number).precision() > EXACT_DIGITS;
+        boolean isRounded = number.contains("E")
+                || (number.length() > EXACT_DIGITS && new BigDecimal(number).precision() > EXACT_DIGITS);
         return isRounded || (mayHaveDecimalCommas && GROUPED.matcher(number).matches()) ? "'" + number : number;
     }
 

@@ -57,6 +57,12 @@ record TableShape(String name, KeyLayout keys, String valueType, StoredTypes typ
         return List.copyOf(columns);
     }
 
+    /** Whether the column is a field whose default is the empty text. */
+    boolean hasEmptyDefault(Column column) {
+        return column.part() == Column.Part.VALUE
+                && types.fieldsOf(valueType).contains(new StoredTypes.Field(column.field(), column.type(), "\"\""));
+    }
+
     /** A stored value as a handler reads it; empty if its defaults would make it too large to be imported. */
     Optional<byte[]> complete(byte[] value) {
         return types.complete(valueType, value);
