@@ -14,11 +14,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.core.Ordered;
+import org.springframework.core.task.SimpleAsyncTaskExecutor;
+import org.springframework.scheduling.concurrent.ExecutorConfigurationSupport;
 import reactor.core.publisher.Mono;
 import reactor.util.context.Context;
 
@@ -83,6 +86,10 @@ final class ShutdownListener implements ApplicationListener<ContextClosedEvent>,
     @Override
     public void stop() {
         hasWorkersToStop = false;
+        if (!watches.workers().isEmpty()) {
+            awaitTasks("execution", "applicationTaskExecutor");
+            awaitTasks("scheduling", "taskScheduler");
+        }
         Context unasked = ConsumerWorker.unasked(Context.empty());
         List<Mono<Void>> stops = new ArrayList<>();
         watches.workers().forEach(worker -> stops.add(worker.stop(GRACE, unasked)));
@@ -102,6 +109,22 @@ final class ShutdownListener implements ApplicationListener<ContextClosedEvent>,
             Thread.currentThread().interrupt();
         } catch (ExecutionException | TimeoutException failure) {
             LOG.warn("The workers of durable consumers have not stopped, so effects may be repeated", failure);
+        }
+    }
+
+    /** With {@code await-termination}, an executor of Spring Boot waits for its tasks only when it is destroyed. */
+    private void awaitTasks(String kind, String beanName) {
+        String property = "spring.task." + kind + ".shutdown.await-termination";
+        if (!Binder.get(context.getEnvironment()).bind(property, Boolean.class).orElse(false)) {
+            return;
+        }
+        Object executor = context.getBeanFactory().getSingleton(beanName);
+        if (executor instanceof ExecutorConfigurationSupport pool) {
+            pool.shutdown();
+            // Its destruction must not wait for a hanging task once more.
+            pool.setAwaitTerminationMillis(0);
+        } else if (executor instanceof SimpleAsyncTaskExecutor threads) {
+            threads.close();
         }
     }
 

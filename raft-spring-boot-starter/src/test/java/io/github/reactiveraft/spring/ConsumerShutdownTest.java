@@ -17,6 +17,8 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -102,9 +104,15 @@ class ConsumerShutdownTest extends ApplicationFixture {
         assertThat(response.block(LIMIT)).isEqualTo("200 sent");
     }
 
-    @Test
-    void workersGoOnUntilTheExecutorsHaveFinishedTheirTasks() {
-        var application = start(node(1, 1) + " raft.warm-up=false", Everything.class, Mail.class, Checkout.class);
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void workersGoOnUntilTheExecutorsHaveFinishedTheirTasks(boolean awaitsTermination) {
+        String awaiting = " spring.task.execution.shutdown.await-termination";
+        var application = start(
+                node(1, 1) + " raft.warm-up=false" + awaiting + "=" + awaitsTermination + awaiting + "-period=30s",
+                Everything.class,
+                Mail.class,
+                Checkout.class);
         Checkout checkout = application.getBean(Checkout.class);
         var executor = application.getBean("applicationTaskExecutor", AsyncTaskExecutor.class);
         // The delay lets the earlier phases of the shutdown pass.
@@ -140,6 +148,24 @@ class ConsumerShutdownTest extends ApplicationFixture {
         assertThat(hasEndedWithTheBeans).isFalse();
         assertThat(node.status().hasEnded()).isTrue();
         assertThat(isOnClosingThread).succeedsWithin(LIMIT).isEqualTo(false);
+    }
+
+    @Test
+    void effectThatClosesItsApplicationIsNotInterrupted() {
+        var application = start(node(1, 1) + " raft.warm-up=false", Least.class, Mail.class);
+        ServiceClient client = application.getBean(ServiceClient.class);
+        client.submit(new Send()).block(LIMIT);
+        CompletableFuture<Boolean> isInterrupted = new CompletableFuture<>();
+
+        client.consume(
+                        MAILER,
+                        delivery -> DurableConsumer.blocking(() -> {
+                            application.close();
+                            return isInterrupted.complete(Thread.interrupted());
+                        }))
+                .subscribe();
+
+        assertThat(isInterrupted).succeedsWithin(LIMIT).isEqualTo(false);
     }
 
     @Test

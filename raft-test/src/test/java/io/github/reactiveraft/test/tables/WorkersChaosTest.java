@@ -130,17 +130,20 @@ class WorkersChaosTest {
                         }))
                 .subscribe();
         site.advance(random.nextInt(1_000, 2_000));
+        int outage = random.nextInt(15_000, 60_000);
+        int absence = random.nextBoolean() ? 0 : outage + random.nextInt(200_000);
         site.client("healthy")
                 .consume(
                         consumer,
                         delivery -> Mono.just(paid.add(delivery.event().number())))
+                .delaySubscription(site.after(absence))
                 .subscribe();
         site.advance(random.nextInt(2_000));
 
         site.cluster.nodes().forEach(site.cluster::isolate);
-        site.advance(random.nextInt(15_000, 60_000));
+        site.advance(outage);
         site.cluster.heal();
-        site.advance(30_000);
+        site.advance(absence == 0 ? 30_000 : absence + 90_000 - outage);
 
         assertThat(paid).containsExactly(1, 2);
     }

@@ -76,13 +76,25 @@ final class ConsumerLease {
     Mono<Void> during(Mono<Void> work, Function<Boolean, Mono<?>> acknowledge) {
         return Mono.usingWhen(
                 Mono.just(this),
-                held -> Mono.firstWithSignal(worker.stopping(), lapse(), work),
+                held -> Mono.firstWithSignal(worker.stopping(), lapse(), stuck(), work),
                 held -> Mono.deferContextual(context -> {
                     worker.track(end(acknowledge))
                             .contextWrite(context)
                             .subscribe(null, left::tryEmitError, this::leave);
                     return left.asMono();
                 }));
+    }
+
+    /**
+     * Completes if nothing runs under this lease while a call from an expired one hangs, which only another process can
+     * repeat. It first leaves time for the waiting event to be listed.
+     */
+    private Mono<Void> stuck() {
+        return worker.unreturned.isEmpty()
+                ? Mono.never()
+                : Mono.delay(ConsumerWorker.SLOW_EFFECT.plus(GRACE), timers)
+                        .repeat(() -> worker.unreturned.isEmpty() || !running().isEmpty())
+                        .then();
     }
 
     /** Wraps a call that renews the lease. An answer resets the lease's age, and an empty result marks it as lost. */

@@ -54,7 +54,7 @@ public final class ConsumerWorker<E> implements Supplier<Mono<Void>> {
     static final Duration POLL = Duration.ofSeconds(1);
 
     /** An effect that takes longer is listed as failed work, but goes on. */
-    private static final Duration SLOW_EFFECT = Duration.ofMinutes(1);
+    static final Duration SLOW_EFFECT = Duration.ofMinutes(1);
 
     private static final String HANDOVER_CAUSE =
             BuiltIn.Failed.HOLDS_UP_HANDOVER + " of its consumer waits until this effect returns, or its process ends";
@@ -90,6 +90,7 @@ public final class ConsumerWorker<E> implements Supplier<Mono<Void>> {
 
     private final AtomicInteger partCount = new AtomicInteger();
     private volatile boolean isStopping;
+    private volatile boolean isToldOfClose;
     private volatile boolean isStopUnasked;
     private volatile boolean mayAcknowledge = true;
     private volatile String lastProblem = "";
@@ -135,6 +136,7 @@ public final class ConsumerWorker<E> implements Supplier<Mono<Void>> {
         return Mono.create(sink -> {
             calls.runningEffects.workers.add(this);
             Disposable hook = Objects.requireNonNullElse(calls.raft.delayCloseFor(this), Disposables.disposed());
+            isToldOfClose = !hook.isDisposed();
             finished.asMono()
                     .doOnSuccess(none -> calls.runningEffects.workers.remove(this))
                     .then(Mono.defer(() -> isStopUnasked ? dismissed.asMono() : Mono.empty()))
@@ -146,7 +148,7 @@ public final class ConsumerWorker<E> implements Supplier<Mono<Void>> {
                 abandon();
                 signal(dismissed);
             });
-            work.then(Mono.defer(this::awaitHandOver))
+            work.then(Mono.defer(() -> isStopping ? awaited.asMono() : Mono.empty()))
                     .then(Mono.defer(() -> isStopUnasked ? noticeClose() : Mono.empty()))
                     .doOnError(failure -> isCancelled.get(), this::report)
                     .onErrorComplete(failure -> isCancelled.get())
@@ -170,10 +172,11 @@ public final class ConsumerWorker<E> implements Supplier<Mono<Void>> {
 
     /** Like {@link #stop(Duration)}, with a context that may be marked as {@link #unasked}. */
     public Mono<Void> stop(Duration grace, ContextView caller) {
-        if (!isStopping && caller.hasKey(UNASKED)) {
+        if (!isStopping && isToldOfClose && caller.hasKey(UNASKED)) {
             isStopUnasked = true;
         }
-        return stop(grace);
+        var unused = stop(grace);
+        return awaitHandOver();
     }
 
     /** Whether this worker uses the same node or client as the given calls, through whichever {@code ServiceClient}. */
@@ -212,10 +215,10 @@ public final class ConsumerWorker<E> implements Supplier<Mono<Void>> {
             abandon();
         }
         signal(dismissed);
-        return Mono.deferContextual(closer -> isOwnEffect(closer) ? Mono.empty() : awaitHandOver());
+        return awaitHandOver();
     }
 
-    /** An effect that closes its own client would wait for itself. */
+    /** An effect that closes its own client or application would wait for itself. */
     private boolean isOwnEffect(ContextView caller) {
         EffectContext running = caller.getOrDefault(EffectContext.class, EffectThreads.ofThisThread());
         return running != null && unreturned.contains(running.id());
@@ -223,7 +226,7 @@ public final class ConsumerWorker<E> implements Supplier<Mono<Void>> {
 
     /** Completes when a stopping worker has handed over or run out of time; at once if the worker is not stopping. */
     Mono<Void> awaitHandOver() {
-        return isStopping ? awaited.asMono() : Mono.empty();
+        return Mono.deferContextual(caller -> isStopping && !isOwnEffect(caller) ? awaited.asMono() : Mono.empty());
     }
 
     boolean isStopping() {
