@@ -58,6 +58,9 @@ public final class ConsumerWorker<E> implements Supplier<Mono<Void>> {
 
     private static final String HANDOVER_CAUSE =
             BuiltIn.Failed.HOLDS_UP_HANDOVER + " of its consumer waits until this effect returns, or its process ends";
+    private static final String THREAD_CAUSE = BuiltIn.Failed.WAITS
+            + "The effect waits for a thread, because other calls hold all that limitBlockingThreads allows";
+
     private static final Object UNASKED = new Object();
 
     private static final Duration LONGEST_GRACE = Duration.ofDays(365);
@@ -393,10 +396,6 @@ public final class ConsumerWorker<E> implements Supplier<Mono<Void>> {
     /** Runs the effect for an event once, and lists it as failed work while it is slow. Subscribe only once. */
     Mono<Void> attempt(ConsumerLease lease, Task<E> task, Runnable onSuccess) {
         Delivery<E> delivery = task.delivery();
-        Mono<Void> slow = Mono.delay(SLOW_EFFECT, calls.timers)
-                .flatMap(due -> tellRunning(lease, task, whySlow(lease, task)))
-                .repeat()
-                .then();
         EffectContext own = new EffectContext(
                 delivery.id(),
                 task.overtakes(),
@@ -409,6 +408,12 @@ public final class ConsumerWorker<E> implements Supplier<Mono<Void>> {
                 own,
                 Objects.requireNonNullElse(task.key(), EventQueues.ANY_KEY),
                 heldUp -> tellRunning(heldUp, task, HANDOVER_CAUSE));
+        Mono<Void> slow = Mono.delay(SLOW_EFFECT, calls.timers)
+                .flatMap(due -> attempt.waitsForThread()
+                        ? tell(lease, task.event(), THREAD_CAUSE, BuiltIn.LEASE)
+                        : tellRunning(lease, task, whySlow(lease, task)))
+                .repeat()
+                .then();
         return Mono.firstWithSignal(lease.run(attempt, Mono.firstWithSignal(lostErrors.next(), ended), onSuccess), slow)
                 .doOnError(failure -> LOG.warn(
                         "consumer={} id={} the effect has failed, and will be tried again",

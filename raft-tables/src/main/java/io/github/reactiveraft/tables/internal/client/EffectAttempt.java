@@ -97,6 +97,11 @@ public final class EffectAttempt {
         return key.equals(other.key) || key.equals(EventQueues.ANY_KEY) || other.key.equals(EventQueues.ANY_KEY);
     }
 
+    /** Whether the effect has opened with a blocking call that has no thread yet. */
+    synchronized boolean waitsForThread() {
+        return calls.runningEffects.threads.areWaiting(unstarted);
+    }
+
     /** False once the effect has signalled or was cancelled, although its blocking calls may go on. */
     boolean isCancellable() {
         return !isOver;

@@ -98,9 +98,14 @@ final class EffectThreads {
         return call;
     }
 
+    /** Whether there are calls, and all of them still wait for a thread. */
+    synchronized boolean areWaiting(List<Call> calls) {
+        return !calls.isEmpty() && waiting.containsAll(calls);
+    }
+
     /** Removes these calls if all of them still wait for a thread, and returns whether it has done so. */
     synchronized boolean withdraw(List<Call> calls) {
-        boolean areWaiting = !calls.isEmpty() && waiting.containsAll(calls);
+        boolean areWaiting = areWaiting(calls);
         if (areWaiting) {
             calls.forEach(waiting::remove);
         }

@@ -96,6 +96,23 @@ class EffectThreadsTest {
         assertThat(last.release()).isTrue();
     }
 
+    /** Otherwise an operator would discard them with the calls that hang. */
+    @Test
+    void effectsThatWaitForAThreadAreListedAsWaiting() throws InterruptedException {
+        DurableConsumer.limitBlockingThreads(2);
+        group.on(BuiltIn.Report.class, report -> Mono.empty());
+        consume(5, delivery -> call());
+        begun.acquire(2);
+
+        time.advanceTimeBy(Duration.ofSeconds(61));
+
+        assertThat(group.received(BuiltIn.Report.class))
+                .filteredOn(report -> report.cause().startsWith(BuiltIn.Failed.WAITS))
+                .extracting(BuiltIn.Report::number)
+                .containsExactlyInAnyOrder(3L, 4L, 5L);
+        assertThat(stopAndAnswer().done()).containsExactlyInAnyOrder(1L, 2L);
+    }
+
     @Test
     void effectThatHasWaitedForSomethingElseStillGetsItsThreadAfterAStop() throws InterruptedException {
         DurableConsumer.limitBlockingThreads(2);
