@@ -20,8 +20,6 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.core.Ordered;
-import org.springframework.core.task.SimpleAsyncTaskExecutor;
-import org.springframework.scheduling.concurrent.ExecutorConfigurationSupport;
 import reactor.core.publisher.Mono;
 import reactor.util.context.Context;
 
@@ -86,9 +84,12 @@ final class ShutdownListener implements ApplicationListener<ContextClosedEvent>,
     @Override
     public void stop() {
         hasWorkersToStop = false;
-        if (!watches.workers().isEmpty()) {
-            awaitTasks("execution", "applicationTaskExecutor");
-            awaitTasks("scheduling", "taskScheduler");
+        if (awaitsTermination("execution") || awaitsTermination("scheduling")) {
+            if (!watches.workers().isEmpty()) {
+                LOG.warn("With await-termination, tasks may need the workers of durable consumers until the end, so"
+                        + " running effects will be repeated. To avoid that, call stopWorkers on ContextClosedEvent");
+            }
+            return;
         }
         Context unasked = ConsumerWorker.unasked(Context.empty());
         List<Mono<Void>> stops = new ArrayList<>();
@@ -113,19 +114,10 @@ final class ShutdownListener implements ApplicationListener<ContextClosedEvent>,
     }
 
     /** With {@code await-termination}, an executor of Spring Boot waits for its tasks only when it is destroyed. */
-    private void awaitTasks(String kind, String beanName) {
-        String property = "spring.task." + kind + ".shutdown.await-termination";
-        if (!Binder.get(context.getEnvironment()).bind(property, Boolean.class).orElse(false)) {
-            return;
-        }
-        Object executor = context.getBeanFactory().getSingleton(beanName);
-        if (executor instanceof ExecutorConfigurationSupport pool) {
-            pool.shutdown();
-            // Its destruction must not wait for a hanging task once more.
-            pool.setAwaitTerminationMillis(0);
-        } else if (executor instanceof SimpleAsyncTaskExecutor threads) {
-            threads.close();
-        }
+    private boolean awaitsTermination(String kind) {
+        return Binder.get(context.getEnvironment())
+                .bind("spring.task." + kind + ".shutdown.await-termination", Boolean.class)
+                .orElse(false);
     }
 
     /** The process may be killed before it gets to close its member, if something else holds up the shutdown. */
