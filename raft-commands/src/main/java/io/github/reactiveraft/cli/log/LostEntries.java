@@ -13,6 +13,10 @@ import org.jspecify.annotations.Nullable;
  */
 record LostEntries(long firstIndex, @Nullable Long lastIndex, boolean mayHaveReplacedEarlier, String cause) {
 
+    /** A log cannot tell whether its lost end had a change of the members. */
+    static final String OTHER_VOTERS = "The lost end may have added voters. If any other member has a leader, do not"
+            + " recover, because that makes a second cluster: re-add this member empty.";
+
     static LostEntries of(LostEnd lost) {
         long first = lost.lastEntry().index() + 1;
         long last = lost.lastKnown().index();

@@ -163,6 +163,7 @@ record RecoveryReport(
         }
         if (!lines.isEmpty()) {
             lines.add("What the best log lacks of that is gone, even if it was acknowledged.");
+            lines.add(LostEntries.OTHER_VOTERS);
             if (!isOnlyVoter) {
                 lines.add("If other members are left, run all together first: they repair each other where they can.");
             }

@@ -85,6 +85,7 @@ final class UnsafeRecoverHostCommand implements Callable<Integer> {
             out.println("The catalog's log is damaged, and has lost its end. "
                     + LostEntries.of(lost).text());
             out.println("This host's copy of the catalog makes up for that, except perhaps for the very last changes.");
+            out.println(LostEntries.OTHER_VOTERS);
         }
     }
 

@@ -15,9 +15,11 @@ public final class StorageErrors {
             + " directory aside, start the node empty, and re-add it. Do not start it from an older copy, which would"
             + " forget votes and entries";
 
-    private static final String ONLY_VOTER_ADVICE = ". Nothing was changed. This member is the only voter, so no other"
-            + " can repair its log: check the device, keep a copy of the directory, and restore a backup. Or go on"
-            + " with the entries before the damage, as 'Damaged data' in the manual's troubleshooting page says";
+    private static final String ONLY_VOTER_ADVICE =
+            ". Nothing was changed. By what is left of its log, this member is the only voter."
+                    + " If it has had others that now have a leader, re-add it empty. Otherwise keep a copy of the directory,"
+                    + " and restore a backup, or go on with the entries before the damage, as 'Damaged data' in the manual's"
+                    + " troubleshooting page says";
 
     private static final String SNAPSHOT_ADVICE =
             ". The node puts the file aside and stops. Check the device and start the node again:"
