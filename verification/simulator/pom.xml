@@ -19,6 +19,8 @@
         <test.forks>2</test.forks>
         <!-- Simulated disks are on the heap, and the checks for harm fill them with large commands. -->
         <test.heap>2g</test.heap>
+        <!-- It only ends a test that hangs. Some take three minutes of processor time on a slow machine. -->
+        <test.timeout>10 m</test.timeout>
     </properties>
 
     <dependencies>
