@@ -87,6 +87,21 @@ class TableDialectsTest extends HostFixture {
         assertThat(row(2)).contains("{\"country\":\"FR\",\"name\":\"b\"}");
     }
 
+    /** COPY would commit the start of a row, and psql joins a line that has a NUL with the next one. */
+    @Test
+    void exportForADatabaseStopsAtANulAfterWholeRows() {
+        String name = "x".repeat(999);
+        String rows = IntStream.range(1_000, 1_100)
+                .mapToObj(n -> n + "," + name + ",y,FR\n")
+                .collect(Collectors.joining());
+        load(HEADER + rows + "2000,a\0b,y,FR\n", "--plain").done();
+
+        Run export = raft("table export customers --plain --columns key,name");
+
+        assertThat(export.failed(2)).contains("In the row 2000, value.name has the character NUL");
+        assertThat(export.out()).endsWith(name + "\n");
+    }
+
     @Test
     void signsOfADatabaseDoNotStopAFileWhoseRowsAreTheSameInEachDialect() {
         String ignoring = "--ignore-column memo";

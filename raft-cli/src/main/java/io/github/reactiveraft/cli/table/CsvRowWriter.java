@@ -66,6 +66,10 @@ final class CsvRowWriter implements RowWriter {
                 throw new IllegalArgumentException("In the row " + new String(key, UTF_8) + ", " + column.path()
                         + " has half of a surrogate pair, which CSV cannot hold: export as jsonl");
             }
+            if (cell != null && options.isForDatabase() && cell.indexOf('\0') >= 0) {
+                throw new IllegalArgumentException("In the row " + new String(key, UTF_8) + ", " + column.path()
+                        + " has the character NUL, which PostgreSQL cannot hold: change the row, or export as jsonl");
+            }
             cells.add(cell);
         }
         lostExpiryCount += expiry != null && !written.contains(Column.EXPIRY) ? 1 : 0;

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.github.reactiveraft.cli.service.JsonText;
 import io.github.reactiveraft.tables.internal.json.StoredTypes;
-import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.Writer;
 import java.util.HashSet;
@@ -19,6 +18,11 @@ final class DatabaseCells implements CellWriter {
     /** It names the same column as {@link Column#EXPIRY}, but does not make an import remove apostrophes. */
     private static final String EXPIRY = "row.expires_at";
 
+    private static final int BUFFER_CHARS = 64 << 10;
+
+    /** Only whole rows are passed on. If the export fails, {@code COPY} would take the start of a row for a row. */
+    private final StringBuilder rows = new StringBuilder();
+
     private final Writer out;
     private final char separator;
     private final ExportOptions options;
@@ -27,7 +31,7 @@ final class DatabaseCells implements CellWriter {
     private final Set<Column> arrays = new HashSet<>();
 
     DatabaseCells(Writer out, char separator, ExportOptions options) {
-        this.out = new BufferedWriter(out, 64 << 10);
+        this.out = out;
         this.separator = separator;
         this.options = options;
     }
@@ -96,7 +100,9 @@ final class DatabaseCells implements CellWriter {
                 line.add(cell == null ? "" : needsQuotes(cell) ? '"' + cell.replace("\"", "\"\"") + '"' : cell);
             }
         }
-        out.write(line.toString());
+        if (rows.append(line).length() >= BUFFER_CHARS) {
+            flush();
+        }
     }
 
     /** A cell with a backslash needs quotes too, or it might be taken for NULL or for the end of the rows. */
@@ -107,6 +113,7 @@ final class DatabaseCells implements CellWriter {
 
     @Override
     public void flush() throws IOException {
-        out.flush();
+        out.append(rows).flush();
+        rows.setLength(0);
     }
 }

@@ -75,7 +75,7 @@ final class ExportOptions {
         return isPlain || separator != null || decimalSeparator != null || !columns.isEmpty() || omitsHeader;
     }
 
-    private boolean isForDatabase() {
+    boolean isForDatabase() {
         return isPlain || format == RowFormat.text;
     }
 

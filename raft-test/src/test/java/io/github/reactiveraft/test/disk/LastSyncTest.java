@@ -196,7 +196,7 @@ class LastSyncTest {
         assertThatThrownBy(() -> open(disk))
                 .isInstanceOf(StorageException.class)
                 .hasMessageContaining("though the file last-sync says that one was synced")
-                .hasMessageContaining("is the only voter")
+                .hasMessageContaining("is the only voter. If it has had others that now have a leader, re-add it")
                 .hasMessageNotContaining("start the node empty");
 
         LostMajority left = LostMajority.of(List.of(RaftStorage.on(disk)));

@@ -132,6 +132,7 @@ class UnsafeRecoverCommandTest {
                 .contains(
                         "n9 up to entry 1 ",
                         "The log of n9 is damaged, and has lost its end. It lacks the entries 2 to 2 ",
+                        "If any other member has a leader, do not recover",
                         "add --accept-data-loss")
                 .doesNotContain("Start n9");
         assertThat(run("counter log unsafe-recover data/n9 --json")).isZero();
