@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -72,6 +73,34 @@ class TableCostsTest extends HostFixture {
                 .blockLast(LIMIT);
 
         assertThat(raft("table export notes --group notes").done().lines()).hasSize(10);
+    }
+
+    @Test
+    void exportOfAKeyFindsRowsFromBeforeTheTableHadItsShardKey() {
+        Function<Boolean, Service> release = hasShardKey -> {
+            var notes = Service.named("notes")
+                    .shards(2)
+                    .table(NOTES)
+                    .voidCommand(Write.class, (write, tx) -> tx.put(NOTES, new Place("a", write.row()), "x"))
+                    .shardKey(Write.class, "shelf");
+            return (hasShardKey ? notes.shardKey(NOTES, "shelf") : notes).build();
+        };
+        electionTimeout = ABOVE_ANY_PAUSE;
+        moreKinds = server -> server.kind("notes", release.apply(false)::machineFor);
+        bootstrap(1);
+        raft("groups create notes --kind notes --replicas 1 --shards 2").done();
+        ServiceClient client = release.apply(false).client(first(), "notes");
+        Flux.range(0, 10)
+                .concatMap(n -> client.submit(new Write("s" + n, n, 1)))
+                .blockLast(LIMIT);
+
+        stop(1);
+        moreKinds = server -> server.kind("notes", release.apply(true)::machineFor);
+        start(1);
+        raft("table import notes - --group notes", "shelf,row,value\na,10,x\nb,1,x\nc,1,x\nd,1,x\ne,1,x\n")
+                .done();
+
+        assertThat(raft("table export notes a --group notes").done().lines()).hasSize(11);
     }
 
     private List<String> command(String heap, String line) {

@@ -14,6 +14,9 @@ final class SpreadsheetText {
     /** A spreadsheet keeps so many digits of a number. */
     private static final int EXACT_DIGITS = 15;
 
+    /** It saves so many of a number that has an exponent. */
+    private static final int DIGITS_WITH_EXPONENT = 3;
+
     /** With the full-width forms, which some spreadsheets accept too. */
     private static final String FORMULA_STARTS = "=+-@#\uFF1D\uFF0B\uFF0D\uFF20\uFEFF";
 
@@ -71,8 +74,8 @@ final class SpreadsheetText {
      * @param mayHaveDecimalCommas whether the file is for a spreadsheet that may take 1.234 for a whole number
      */
     static String guardNumber(String number, boolean mayHaveDecimalCommas) {
-        boolean isRounded = number.contains("E")
-                || (number.length() > EXACT_DIGITS && new BigDecimal(number).precision() > EXACT_DIGITS);
+        int kept = number.contains("E") ? DIGITS_WITH_EXPONENT : EXACT_DIGITS;
+        boolean isRounded = number.length() > kept && new BigDecimal(number).precision() > kept;
         return isRounded || (mayHaveDecimalCommas && GROUPED.matcher(number).matches()) ? "'" + number : number;
     }
 

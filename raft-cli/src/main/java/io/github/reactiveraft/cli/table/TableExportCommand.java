@@ -36,6 +36,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -155,8 +157,15 @@ final class TableExportCommand extends ServiceCommand {
                 new BuiltIn.GetRows(table, prefix, Optional.of(keys.from()), keys.before(), MOST_ROWS_IN_A_READ, true));
         Optional<RowExcerpt> first = excerpt(shards.get(0), query);
         Optional<Integer> owner = shards.size() == 1 ? Optional.of(0) : first.flatMap(RowExcerpt::owner);
-        return owner.flatMap(shard -> shard == 0 ? first : excerpt(shards.get(shard), query))
+        IntFunction<Optional<RowExcerpt>> whole = shard -> (shard == 0 ? first : excerpt(shards.get(shard), query))
                 .filter(found -> found.header().isPresent());
+        // Rows that were written before the table got its shard key may be in any shard.
+        return owner.filter(shard -> IntStream.range(0, shards.size())
+                        .filter(other -> other != shard)
+                        .mapToObj(whole)
+                        .allMatch(found ->
+                                found.filter(other -> other.rows().isEmpty()).isPresent()))
+                .flatMap(whole::apply);
     }
 
     /** Empty if the member is migrating, cannot send so much, or rejects the query because it does not know it. */
