@@ -28,7 +28,7 @@ final class ShutdownListener implements ApplicationListener<ContextClosedEvent>,
 
     private static final Logger LOG = LoggerFactory.getLogger(ShutdownListener.class);
 
-    /** For running effects. It is short, because no other effect of their consumer begins meanwhile. */
+    /** The wait for running effects. It is short, because no other effect of their consumer begins meanwhile. */
     private static final Duration GRACE = Duration.ofSeconds(5);
 
     /**
@@ -86,8 +86,9 @@ final class ShutdownListener implements ApplicationListener<ContextClosedEvent>,
         hasWorkersToStop = false;
         if (awaitsTermination("execution") || awaitsTermination("scheduling")) {
             if (!watches.workers().isEmpty()) {
-                LOG.warn("With await-termination, tasks may need the workers of durable consumers until the end, so"
-                        + " running effects will be repeated. To avoid that, call stopWorkers on ContextClosedEvent");
+                LOG.warn(
+                        "With await-termination, tasks may need the workers of durable consumers until the end, so"
+                                + " running effects will be repeated. If no request or task waits for effects, call stopWorkers on ContextClosedEvent");
             }
             return;
         }

@@ -169,6 +169,27 @@ class ConsumerShutdownTest extends ApplicationFixture {
     }
 
     @Test
+    void longEffectThatABeanWaitsForIsNotRepeated() {
+        String properties = node(1, 1) + " raft.warm-up=false";
+        var first = start(properties, Least.class, Mail.class);
+        ServiceClient client = first.getBean(ServiceClient.class);
+        CompletableFuture<Boolean> begun = new CompletableFuture<>();
+        CompletableFuture<Boolean> answer = new CompletableFuture<>();
+        client.consume(MAILER, delivery -> Mono.fromFuture(answer).doFirst(() -> begun.complete(true)))
+                .subscribe();
+        client.submit(new Send()).block(LIMIT);
+        assertThat(begun).succeedsWithin(LIMIT);
+        ((DefaultListableBeanFactory) first.getBeanFactory())
+                .registerDisposableBean("drain", () -> answer.complete(true));
+
+        first.close();
+
+        ServiceClient restarted = start(properties, Least.class, Mail.class).getBean(ServiceClient.class);
+        assertThat(restarted.read(new BuiltIn.GetBacklog("mailer")).block(LIMIT))
+                .matches(backlog -> backlog.waiting() == 0);
+    }
+
+    @Test
     void timeoutOfThePhasesDoesNotLengthenTheWaitForAnEffect() {
         var application = start(
                 node(1, 1) + " raft.warm-up=false spring.lifecycle.timeout-per-shutdown-phase=90s",

@@ -7,17 +7,20 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftLimits;
 import io.github.reactiveraft.tables.Delivery;
 import io.github.reactiveraft.tables.DurableConsumer;
 import io.github.reactiveraft.tables.Service;
 import io.github.reactiveraft.tables.ServiceClient;
+import io.github.reactiveraft.tables.ServiceMessage;
 import io.github.reactiveraft.tables.internal.json.OrderingKey;
 import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
 import io.github.reactiveraft.test.RaftCluster;
 import io.github.reactiveraft.test.RaftClusterSpec;
 import io.github.reactiveraft.test.sim.CodeTimes;
 import io.github.reactiveraft.test.tables.Payouts.Charge;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -110,6 +113,24 @@ class WorkersTest {
         site.advance(2_000);
 
         assertThat(paid).containsExactly(1);
+    }
+
+    @Test
+    @SuppressWarnings("unchecked")
+    void stopReachesAWorkerBehindAProxyThatForwardsEverything() {
+        var raft = site.cluster.backgroundClient("w1");
+        var proxy = (RaftClient<ServiceMessage, ServiceMessage, ServiceMessage>) Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {RaftClient.class},
+                (self, method, arguments) -> method.invoke(raft, arguments));
+        ServiceClient client = ServiceClient.of(proxy, site.cluster.scheduler());
+        client.consume(PAYMENTS, 8, delivery -> pay(delivery, 0)).subscribe();
+
+        site.cluster.drive(client.stopWorkers(GRACE)).block();
+        site.orderFor("ann");
+        site.advance(3_000);
+
+        assertThat(begun).isEmpty();
     }
 
     @Test

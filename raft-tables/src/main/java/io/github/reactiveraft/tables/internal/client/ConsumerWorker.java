@@ -166,8 +166,8 @@ public final class ConsumerWorker<E> implements Supplier<Mono<Void>> {
     }
 
     /**
-     * Marks a stop that a framework makes on its own. The application may take the end of a worker for a failure, so
-     * its subscription then lasts until it is cancelled, or until the client closes.
+     * Marks a stop that a framework makes on its own. The application may still wait for running effects, or take the
+     * end of a worker for a failure. So effects and subscription go on until it cancels, or until the client closes.
      */
     public static Context unasked(Context stop) {
         return stop.put(UNASKED, true);
@@ -175,16 +175,23 @@ public final class ConsumerWorker<E> implements Supplier<Mono<Void>> {
 
     /** Like {@link #stop(Duration)}, with a context that may be marked as {@link #unasked}. */
     public Mono<Void> stop(Duration grace, ContextView caller) {
-        if (!isStopping && isToldOfClose && caller.hasKey(UNASKED)) {
-            isStopUnasked = true;
+        if (!isToldOfClose || !caller.hasKey(UNASKED)) {
+            var unused = stop(grace);
+            return awaitHandOver();
         }
-        var unused = stop(grace);
-        return awaitHandOver();
+        if (!isStopping) {
+            isStopUnasked = true;
+            isStopping = true;
+            signal(stopping);
+            finished.asMono().subscribe(null, null, () -> signal(awaited));
+        }
+        return awaitHandOver().take(grace, calls.timers);
     }
 
     /** Whether this worker uses the same node or client as the given calls, through whichever {@code ServiceClient}. */
+    @SuppressWarnings("ReferenceEquality") // A proxy that forwards equals() is not equal to itself.
     boolean worksThrough(Calls other) {
-        return calls.raft.equals(other.raft);
+        return calls.raft == other.raft || calls.raft.equals(other.raft);
     }
 
     /** Begins to stop at once. The result completes when the worker has handed over, or soon after the grace. */
@@ -211,10 +218,12 @@ public final class ConsumerWorker<E> implements Supplier<Mono<Void>> {
         var unused = stop(ConsumerLease.GRACE);
     }
 
-    /** Stops the worker before its client closes, and waits for the handover. A stop that has begun is not changed. */
+    /**
+     * Stops the worker before its client closes, and waits for the handover. A stop that was asked for is not changed.
+     */
     @Override
     public Mono<Void> get() {
-        if (!isStopping) {
+        if (!isStopping || isStopUnasked) {
             abandon();
         }
         signal(dismissed);
