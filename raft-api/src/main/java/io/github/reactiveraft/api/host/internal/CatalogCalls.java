@@ -94,15 +94,23 @@ final class CatalogCalls {
                                         .startWith(rest)));
     }
 
-    /** Like {@link #untilServing}, but only bytes count as progress, so a state machine that hangs ends the wait. */
+    /**
+     * Like {@link #untilServing}, but only bytes count as progress, so a state machine that hangs ends the wait. Those
+     * of other groups count only for an import, which may be waiting for its turn.
+     */
     Mono<Void> whileBytesFlow(String name, ToLongFunction<Placement> left) {
         Flux<SnapshotCopy> advances = new CopyWatch(reports(), timers).advances();
         return whileItProceeds(
                 name,
-                countdown(name, left)
-                        .switchMap(count -> count == 0
-                                ? Mono.just(count)
-                                : advances.map(any -> count).startWith(count)));
+                polls(name)
+                        .distinctUntilChanged(now -> new Remainder(left.applyAsLong(now), importing(now)))
+                        .takeUntil(now -> left.applyAsLong(now) == 0)
+                        .switchMap(now -> left.applyAsLong(now) == 0
+                                ? Mono.just(now)
+                                : advances.filter(copy -> !importing(now).isEmpty()
+                                                || now.groups().containsKey(copy.group()))
+                                        .map(any -> now)
+                                        .startWith(now)));
     }
 
     private Flux<Long> countdown(String name, ToLongFunction<Placement> left) {

@@ -72,6 +72,25 @@ class BackupBesideChangesTest {
     }
 
     @Test
+    void copyOfAnotherGroupDoesNotProlongTheWaitForOneThatCannotBeCreated() {
+        groups.create(FIRST);
+        groups.await(groups.client.group("a", new RegisterMachine()).admin().takeSnapshot());
+        groups.admin.createGroup(TENANT.withHosts("h3")).onErrorComplete().subscribe();
+        groups.hosts.crash("h3");
+        groups.advance(Duration.ofSeconds(10));
+        groups.narrowLinks();
+        groups.admin.moveGroup(FIRST.withHosts("h1", "h2")).onErrorComplete().subscribe();
+        Duration begin = groups.elapsed();
+
+        groups.result(groups.admin
+                .placement()
+                .flatMap(now -> GroupsBackupRun.of(groups.client, now, List.of("z"), backup, groups.timers)));
+
+        assertThat(backup.failed).containsExactly("z");
+        assertThat(groups.elapsed().minus(begin)).isLessThan(Duration.ofSeconds(90));
+    }
+
+    @Test
     void deletionThatNoLeaderConfirmsDoesNotCount() {
         groups.create(FIRST);
         groups.create(TENANT);
