@@ -73,18 +73,6 @@ class ImportUnderLockTest {
     }
 
     @Test
-    void pacingLeavesRoomForAsLargeABurstAsWithoutIt(RaftClusters clusters) {
-        var cluster = start(clusters);
-        Recipes recipes =
-                Recipes.over(cluster.leader().raft().orElseThrow(), Duration.ofSeconds(10), cluster.scheduler());
-
-        StepVerifier.create(cluster.drive(
-                        recipes.lock("import").guard(fill(recipes, 256, 280_000).count())))
-                .expectNext(256L)
-                .verifyComplete();
-    }
-
-    @Test
     void readDoesNotWaitForTheImport(RaftClusters clusters) {
         var cluster = start(clusters);
         narrow(cluster, 250_000);

@@ -23,6 +23,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 import reactor.test.StepVerifier;
+import reactor.test.scheduler.VirtualTimeScheduler;
 
 /** Clients of a cluster that takes commands one after the other, and too slowly. */
 @ExtendWith(RaftClusterExtension.class)
@@ -96,6 +97,20 @@ class OverloadTest {
         failing.emitError(new RaftException.Unavailable("down"), Sinks.EmitFailureHandler.FAIL_FAST);
 
         assertThat(seen).containsExactly(1, 2, "down", "down");
+    }
+
+    /** The sizes are only claimed, because a simulated cluster would keep about ten copies of each value. */
+    @Test
+    void pacingLeavesRoomForAsLargeABurstAsWithoutIt() {
+        InFlightLimit window = new InFlightLimit();
+        window.keepQueueWithin(Duration.ofSeconds(1), VirtualTimeScheduler.create());
+        Sinks.One<Integer> answer = Sinks.one();
+        Flux<Integer> burst = Flux.range(0, 256).flatMap(n -> window.inTurn(280_000, answer.asMono()));
+
+        StepVerifier.create(burst.count())
+                .then(() -> answer.emitValue(1, Sinks.EmitFailureHandler.FAIL_FAST))
+                .expectNext(256L)
+                .verifyComplete();
     }
 
     @SuppressWarnings("unchecked")
