@@ -2,11 +2,13 @@ package io.github.reactiveraft.test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.Members;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.api.RaftStatus;
 import io.github.reactiveraft.api.host.GroupSpec;
+import io.github.reactiveraft.test.sim.NetworkModel;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -82,6 +84,36 @@ class SlowLeaderTest {
 
         assertThat(cluster.leader()).isNotSameAs(slow);
         assertThat(sentences(cluster)).allMatch(text -> text.contains(slow.id() + " has a slow network link"));
+    }
+
+    /** The third site lies between two regions, so it would commit faster. But its inbound links are too narrow. */
+    @Seeds(3)
+    void leaderDoesNotGiveWayToAMemberThatIsFarBehind(RaftClusters clusters) {
+        var cluster = clusters.simulated(
+                () -> new Sum() {
+                    @Override
+                    public Codec<Long> commandCodec() {
+                        return Codec.of(
+                                n -> ByteBuffer.allocate(8_000).putLong(n).array(), ByteBuffer::getLong);
+                    }
+                },
+                spec -> spec.network(NetworkModel.reliable().withCarriage(NetworkModel.Carriage.CONNECTIONS)));
+        cluster.advance(Duration.ofSeconds(4));
+        var east = cluster.leader();
+        var west = cluster.followers().get(0);
+        var third = cluster.followers().get(1);
+        delayLinks(cluster, east, Duration.ofMillis(70));
+        delayLinks(cluster, third, Duration.ofMillis(28));
+        Disposable load = Flux.interval(Duration.ofMillis(40), cluster.scheduler())
+                .subscribe(tick -> east.raft().orElseThrow().submit(1L).subscribe());
+        cluster.advance(Duration.ofSeconds(4));
+
+        cluster.narrowLink(east, third, 100_000);
+        cluster.narrowLink(west, third, 100_000);
+        cluster.advance(Duration.ofSeconds(30));
+
+        assertThat(cluster.leader()).isSameAs(east);
+        load.dispose();
     }
 
     @Seeds(3)

@@ -52,7 +52,18 @@ record LeaderReplacement(LeaderContext leadership, LeaderSpeed speed, PeerClient
                 ? leadership.quorumCheck().isFresh(voter)
                 : speed.verdict().faster().containsKey(voter)
                         && takesPart(voter)
+                        && keepsUp(voter)
                         && !roles.handovers().isCoolingDown();
+    }
+
+    /**
+     * A voter that is far behind would lose the election to one that may be slower than this leader. If this leader's
+     * own links hold all followers back, the voter must be as far as their majority.
+     */
+    private boolean keepsUp(NodeId voter) {
+        Followers followers = roles.followers();
+        return followers.isReady(voter)
+                || followers.matchIndex(voter) >= leadership.view().commitIndex();
     }
 
     /** A majority that does not even answer is the business of the {@link QuorumCheck}. */
