@@ -74,12 +74,21 @@ final class InFlightLimit {
         /**
          * Adjusts the estimate to an answer's delay. It at most doubles, because a few bytes say little about many. A
          * short delay is allowed twice over, because the way may have become longer, or others may load the cluster.
+         *
+         * <p>If even few bytes take too long, the delay may not be theirs. Then one request goes alone, and its delay
+         * becomes the base.
          */
-        void onAnswer(long bytesUnderWay, long sentAt) {
+        void onAnswer(long bytesUnderWay, boolean wasAlone, long sentAt) {
             long delay = Math.max(1, now() - sentAt);
-            fastest = Math.min(fastest, delay);
-            double part = Math.min(2, (double) (Math.max(fastest, allowedNanos) + allowedNanos) / delay);
-            bytes = Math.max(part >= 1 ? bytes : LEAST_BYTES, (long) (bytesUnderWay * part));
+            fastest = wasAlone && bytesUnderWay < LEAST_BYTES ? delay : Math.min(fastest, delay);
+            long allowedQueue = Math.max(0, allowedNanos - fastest) + allowedNanos;
+            double part = Math.min(2, (double) allowedQueue / Math.max(1, delay - fastest));
+            long fitting = Math.max(LEAST_BYTES, (long) (bytesUnderWay * part));
+            if (part >= 1) {
+                bytes = Math.max(bytes, fitting);
+            } else {
+                bytes = bytesUnderWay < 2 * LEAST_BYTES && !wasAlone ? 0 : fitting;
+            }
         }
     }
 
@@ -121,10 +130,11 @@ final class InFlightLimit {
             return request;
         }
         long bytesUnderWay = bytesUnderWay();
+        boolean isAlone = sentCount - sentReadCount == 1;
         long sentAt = timing.now();
         return request.doOnNext(answer -> {
             synchronized (this) {
-                timing.onAnswer(bytesUnderWay, sentAt);
+                timing.onAnswer(bytesUnderWay, isAlone, sentAt);
             }
         });
     }
@@ -160,7 +170,7 @@ final class InFlightLimit {
     }
 
     private boolean fits(Turn turn) {
-        boolean isPaced = isNarrow || (!turn.isRead && pace != null && bytesUnderWay() >= pace.bytes);
+        boolean isPaced = isNarrow || (!turn.isRead && pace != null && bytesUnderWay() > pace.bytes);
         return sentCount == 0 || (!isPaced && sentCount < MOST_SENT && sentBytes + turn.bytes <= MOST_SENT_BYTES);
     }
 

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.test.StepVerifier;
@@ -107,6 +108,30 @@ class ImportUnderLockTest {
 
         // With 32 KiB for each round trip, it would take 25 s.
         assertThat(cluster.elapsed().minus(begin)).isLessThan(Duration.ofSeconds(12));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {54, 60})
+    void queueOfAnotherClientDoesNotThrottleTheHolder(int inFlight, RaftClusters clusters) {
+        var cluster = start(clusters);
+        narrow(cluster, 250_000);
+        var leader = cluster.leader().raft().orElseThrow();
+        Recipes holder = Recipes.over(leader, Duration.ofSeconds(10), cluster.scheduler());
+        var bulk = Recipes.over(leader, Duration.ofSeconds(10), cluster.scheduler())
+                .map("bulk", Codec.utf8());
+        Flux<?> neighbour = Flux.range(0, 100_000).flatMap(n -> bulk.put("key", "y".repeat(10_000)), inFlight);
+        Flux<Integer> steady = Flux.interval(Duration.ofMillis(125), cluster.scheduler())
+                .take(360)
+                .flatMap(tick -> fill(holder, 1, 5_000), 360);
+        Duration begin = cluster.elapsed();
+
+        StepVerifier.create(cluster.drive(holder.lock("import")
+                        .guard(steady.takeUntilOther(neighbour.then()).count())))
+                .expectNext(360L)
+                .verifyComplete();
+
+        // The last value comes after 45 s. With 32 KiB for each round trip, it would be written after two minutes.
+        assertThat(cluster.elapsed().minus(begin)).isLessThan(Duration.ofSeconds(55));
     }
 
     private static RaftCluster<RecipeMessage, RecipeMessage, RecipeMessage> start(RaftClusters clusters) {
