@@ -75,6 +75,71 @@ class WorkersChaosTest {
         assertThat(paid).contains(1);
     }
 
+    /** Most calls fail soon, and a few only after half a minute. Many customers wait, so some call always runs. */
+    @Seeds(2)
+    void brokenProcessWithVariedFailuresGivesWay(RaftClusters clusters) {
+        RandomGenerator random = new SplittableRandom(clusters.seed());
+        Payouts site = siteOn(clusters);
+        Set<Integer> paid = new TreeSet<>();
+        IntStream.range(0, 50).forEach(n -> site.orderFor("c" + n));
+        site.client("broken")
+                .consume(
+                        PAYMENTS,
+                        256,
+                        delivery -> site.after((int) Math.min(30_000, 5_000 * random.nextExponential()))
+                                .then(Mono.error(new IllegalStateException("The bank does not answer"))))
+                .subscribe();
+        site.advance(1_000);
+        site.client("healthy")
+                .consume(
+                        PAYMENTS,
+                        256,
+                        delivery -> Mono.just(paid.add(delivery.event().number())))
+                .subscribe();
+
+        site.advance(100_000);
+
+        assertThat(paid).hasSize(50);
+    }
+
+    /** A call hangs from a lease that an outage has ended. Its process is never idle, because orders keep coming. */
+    @Seeds(2)
+    void busyProcessWithAHangingCallGivesWay(RaftClusters clusters) {
+        RandomGenerator random = new SplittableRandom(clusters.seed());
+        Payouts site = siteOn(clusters);
+        List<Integer> paid = new ArrayList<>();
+        int callMillis = random.nextInt(3_000, 20_000);
+        site.orderFor("ann", "ann");
+        site.client("stuck")
+                .consume(
+                        PAYMENTS,
+                        64,
+                        delivery -> DurableConsumer.blocking(() -> {
+                            int number = delivery.event().number();
+                            site.cluster.spend(number == 1 ? Duration.ofHours(1) : Duration.ofMillis(callMillis));
+                            return paid.add(number);
+                        }))
+                .subscribe();
+        site.advance(2_000);
+        site.cluster.nodes().forEach(site.cluster::isolate);
+        site.advance(random.nextInt(15_000, 30_000));
+        site.cluster.heal();
+        site.client("healthy")
+                .consume(
+                        PAYMENTS,
+                        64,
+                        delivery -> Mono.just(paid.add(delivery.event().number())))
+                .delaySubscription(site.after(30_000))
+                .subscribe();
+
+        for (long end = site.millis() + 130_000; site.millis() < end; ) {
+            site.orderFor("c" + site.orderCount());
+            site.advance(random.nextInt(500, 2_000));
+        }
+
+        assertThat(paid).containsSubsequence(1, 2).doesNotHaveDuplicates();
+    }
+
     /** Some cards are blocked, a call may hang, guests are barriers, and an operator discards whatever is listed. */
     @Seeds(2)
     void operatorDiscardsNoHealthyEvent(RaftClusters clusters) {
@@ -152,6 +217,18 @@ class WorkersChaosTest {
     @Seeds(50)
     void healthyProcessTakesOverAfterAnOutageWithManySeeds(RaftClusters clusters) {
         healthyProcessTakesOverAfterAnOutage(clusters);
+    }
+
+    @Tag("sweep")
+    @Seeds(50)
+    void busyProcessWithAHangingCallGivesWayWithManySeeds(RaftClusters clusters) {
+        busyProcessWithAHangingCallGivesWay(clusters);
+    }
+
+    @Tag("sweep")
+    @Seeds(50)
+    void brokenProcessWithVariedFailuresGivesWayWithManySeeds(RaftClusters clusters) {
+        brokenProcessWithVariedFailuresGivesWay(clusters);
     }
 
     @Tag("sweep")

@@ -3,6 +3,7 @@ package io.github.reactiveraft.tables.internal.client;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -32,6 +33,15 @@ final class ConsumerLease {
     /** The most effects that are reported at a time for holding up a handover. */
     private static final int REPORTED_EFFECTS = 10;
 
+    /** A lease that is to pass on waits for no effect that is older, because all other keys wait meanwhile. */
+    private static final Duration LONGEST_DRAIN = Duration.ofSeconds(30);
+
+    private enum Draining {
+        OFF,
+        GOES_ON,
+        DONE
+    }
+
     final long number;
 
     /** The number of the next event if that waits for all earlier ones, as it is a barrier or follows one; else 0. */
@@ -43,6 +53,9 @@ final class ConsumerLease {
 
     /** Those of the running attempts that have begun under a lease which an operator has ended. */
     private final Set<EffectAttempt> inherited = new LinkedHashSet<>();
+
+    /** The ids of the deliveries that wait for a call of their own from an earlier lease. */
+    private final Set<String> blocked = new HashSet<>();
 
     private final Sinks.Empty<Void> returned = Sinks.empty();
 
@@ -56,6 +69,7 @@ final class ConsumerLease {
     private volatile boolean isLost;
 
     private boolean isHeldBack;
+    private boolean isDraining;
     private boolean hasEnded;
     private @Nullable ConsumerLease heir;
 
@@ -86,15 +100,31 @@ final class ConsumerLease {
     }
 
     /**
-     * Completes if nothing runs under this lease while a call from an expired one hangs, which only another process can
-     * repeat. It first leaves time for the waiting event to be listed.
+     * Completes when an event waits for a call that hangs from an expired lease, which only another process can repeat,
+     * and the other effects have ended. It first leaves time for the waiting event to be listed.
      */
     private Mono<Void> stuck() {
         return worker.unreturned.isEmpty()
                 ? Mono.never()
                 : Mono.delay(ConsumerWorker.SLOW_EFFECT.plus(GRACE), timers)
-                        .repeat(() -> worker.unreturned.isEmpty() || !running().isEmpty())
+                        .thenMany(Mono.delay(Calls.PAUSE, timers)
+                                .map(due -> drain())
+                                .repeat()
+                                .takeUntil(state -> state != Draining.GOES_ON))
+                        .repeat()
+                        .filter(state -> state == Draining.DONE)
+                        .next()
                         .then();
+    }
+
+    /** Lets no attempt begin while that can make this lease idle soon. */
+    private synchronized Draining drain() {
+        isDraining =
+                blocked.stream().anyMatch(worker.unreturned::contains) && !hasAttemptOlderThan(LONGEST_DRAIN.toNanos());
+        if (!isDraining) {
+            return Draining.OFF;
+        }
+        return running.isEmpty() ? Draining.DONE : Draining.GOES_ON;
     }
 
     /** Wraps a call that renews the lease. An answer resets the lease's age, and an empty result marks it as lost. */
@@ -170,6 +200,7 @@ final class ConsumerLease {
     private synchronized boolean mayBegin(EffectAttempt attempt) {
         return !hasEnded
                 && !isHeldBack
+                && !isDraining
                 && !worker.isStopping()
                 && isYoungerThan(GRACE)
                 && !worker.unreturned.contains(attempt.context.id())
@@ -178,7 +209,13 @@ final class ConsumerLease {
 
     private synchronized boolean enter(EffectAttempt attempt) {
         attempt.begunAt = now();
-        return mayBegin(attempt) && running.add(attempt) && worker.unreturned.add(attempt.context.id());
+        String id = attempt.context.id();
+        if (worker.unreturned.contains(id)) {
+            blocked.add(id);
+        } else {
+            blocked.remove(id);
+        }
+        return mayBegin(attempt) && running.add(attempt) && worker.unreturned.add(id);
     }
 
     private void onReturned(EffectAttempt attempt) {

@@ -30,6 +30,12 @@ final class FailureTimeout {
     synchronized void onSuccess(long now) {
         progressAt = now;
         isGivingUp = false;
+        longestAttempt = 0;
+    }
+
+    /** Stops giving up until a later failure, without a new timeout. */
+    synchronized void suspend() {
+        isGivingUp = false;
     }
 
     /** The worker has read a page of the backlog, and has not reached its end. */
@@ -40,15 +46,15 @@ final class FailureTimeout {
 
     /**
      * Begins to give up if nothing has succeeded for the timeout, and every key was tried. It does not while an attempt
-     * has run for clearly longer than this failure took, because that may be a slow one that will succeed.
+     * has run for clearly longer than any of these failures took, because that may be a slow one that will succeed.
      */
     synchronized void onFailure(long took, long now, EventQueues queues) {
         long margin = took + took / 4;
+        longestAttempt = Math.max(longestAttempt, margin);
         long longest = Math.max(LEAST.toNanos(), Math.max(2 * took, TIMES_THE_READING * reading));
-        if (!isGivingUp && now - progressAt >= longest && queues.hasTriedAll(now - margin)) {
+        if (!isGivingUp && now - progressAt >= longest && queues.hasTriedAll(now - longestAttempt)) {
             isGivingUp = true;
             givesUpAt = now + margin;
-            longestAttempt = margin;
         }
     }
 
@@ -57,7 +63,7 @@ final class FailureTimeout {
         return isGivingUp;
     }
 
-    /** How long an attempt may run without counting as hanging: a little longer than it took one to fail. */
+    /** How long an attempt may run without counting as hanging: a little longer than the slowest failure. */
     synchronized long longestAttempt() {
         return longestAttempt;
     }

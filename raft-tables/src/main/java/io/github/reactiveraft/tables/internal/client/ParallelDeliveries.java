@@ -187,8 +187,8 @@ final class ParallelDeliveries<E> {
         }
         long now = timers.now(TimeUnit.NANOSECONDS);
         if (failureTimeout.isGivingUp() && lease.hasAttemptOlderThan(failureTimeout.longestAttempt())) {
-            // Stop giving up: a call that hangs would hold up the handover, and with it all keys.
-            failureTimeout.onSuccess(now);
+            // A call that hangs would hold up the handover, and with it all keys.
+            failureTimeout.suspend();
         }
         boolean hasGivenUp = failureTimeout.hasGivenUp(now, queues);
         boolean isIdle = lease.holdBack(hasGivenUp);
