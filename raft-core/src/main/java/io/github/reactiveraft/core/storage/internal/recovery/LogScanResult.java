@@ -11,8 +11,10 @@ import io.github.reactiveraft.core.storage.internal.log.Segment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -86,17 +88,25 @@ public final class LogScanResult {
 
     /**
      * Whether only the owner of this log votes, so that no other member needs to have what it has lost. The latest
-     * membership counts that can be read, even behind damage.
+     * membership counts that can be read, even behind damage. But if the owner has met a member that no readable
+     * membership names, the lost part may have added that one.
      *
      * @param owner the name of the node
      * @param before the membership that the log begins with: that of the snapshot, or the initial one
+     * @param met the members that the owner's hard state knows
      */
-    public boolean isAlone(String owner, Membership before) {
+    public boolean isAlone(String owner, Membership before, Set<NodeId> met) {
         Membership latest = latest(before, index);
         for (LogIndex readable : runs) {
             latest = latest(latest, readable);
         }
-        return isOnlyVoter(owner, latest);
+        return isOnlyVoter(owner, latest) && met.stream().allMatch(node -> before.hasMember(node) || names(node));
+    }
+
+    private boolean names(NodeId node) {
+        return Stream.concat(Stream.of(index), runs.stream())
+                .flatMap(log -> log.memberships().values().stream())
+                .anyMatch(membership -> membership.hasMember(node));
     }
 
     private Membership latest(Membership before, LogIndex log) {
