@@ -90,9 +90,10 @@ final class ConsumerLease {
     Mono<Void> during(Mono<Void> work, Function<Boolean, Mono<?>> acknowledge) {
         return Mono.usingWhen(
                 Mono.just(this),
-                held -> Mono.firstWithSignal(worker.stopping(), lapse(), stuck(), work),
+                held -> Mono.firstWithSignal(worker.stop.begun(), lapse(), stuck(), work),
                 held -> Mono.deferContextual(context -> {
-                    worker.track(end(acknowledge))
+                    worker.stop
+                            .track(end(acknowledge))
                             .contextWrite(context)
                             .subscribe(null, left::tryEmitError, this::leave);
                     return left.asMono();
@@ -182,7 +183,7 @@ final class ConsumerLease {
 
     private Mono<Void> untilReturned(EffectAttempt attempt, Mono<Void> effect, Runnable onSuccess) {
         return attempt.run(effect)
-                .filter(hasSucceeded -> hasSucceeded && worker.mayAcknowledge())
+                .filter(hasSucceeded -> hasSucceeded && worker.stop.mayAcknowledge())
                 .doOnNext(succeeded -> onSuccess.run())
                 .doOnTerminate(() -> onReturned(attempt))
                 .cache()
@@ -201,7 +202,7 @@ final class ConsumerLease {
         return !hasEnded
                 && !isHeldBack
                 && !isDraining
-                && !worker.isStopping()
+                && !worker.stop.isBegun()
                 && isYoungerThan(GRACE)
                 && !worker.unreturned.contains(attempt.context.id())
                 && inherited.stream().noneMatch(attempt::excludes);
@@ -293,7 +294,7 @@ final class ConsumerLease {
         if (running().isEmpty()) {
             return lastCall(acknowledge);
         }
-        Mono<Void> overdue = worker.overdue().doOnSuccess(none -> cancelEffects());
+        Mono<Void> overdue = worker.stop.overdue().doOnSuccess(none -> cancelEffects());
         Mono<Void> gone = (isLost ? Mono.<Void>empty() : lapse()).doOnSuccess(none -> onGone());
         return Mono.firstWithSignal(
                         returned.asMono(),

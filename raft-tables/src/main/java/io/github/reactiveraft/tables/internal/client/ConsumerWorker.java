@@ -23,7 +23,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -36,7 +35,6 @@ import reactor.core.Disposable;
 import reactor.core.Disposables;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
-import reactor.core.publisher.Sinks;
 import reactor.core.scheduler.Scheduler;
 import reactor.util.context.Context;
 import reactor.util.context.ContextView;
@@ -63,8 +61,6 @@ public final class ConsumerWorker<E> implements Supplier<Mono<Void>> {
 
     private static final Object UNASKED = new Object();
 
-    private static final Duration LONGEST_GRACE = Duration.ofDays(365);
-
     /** The events in a first page. A claim returns as many, so this number is known to fit the cluster's limits. */
     static final int PAGE_EVENTS = 100;
 
@@ -82,20 +78,9 @@ public final class ConsumerWorker<E> implements Supplier<Mono<Void>> {
     /** The ids of the deliveries whose effects are running, under any of this worker's leases. */
     final Set<String> unreturned = ConcurrentHashMap.newKeySet();
 
-    // The steps of a stop, in their order.
-    private final Sinks.Empty<Void> stopping = Sinks.empty();
-    private final Sinks.Empty<Void> overdue = Sinks.empty();
-    private final Sinks.Empty<Void> awaited = Sinks.empty();
+    final WorkerStop stop;
 
-    private final Sinks.Empty<Void> finished = Sinks.empty();
-    /** The subscriber has cancelled, or the client closes. */
-    private final Sinks.Empty<Void> dismissed = Sinks.empty();
-
-    private final AtomicInteger partCount = new AtomicInteger();
-    private volatile boolean isStopping;
     private volatile boolean isToldOfClose;
-    private volatile boolean isStopUnasked;
-    private volatile boolean mayAcknowledge = true;
     private volatile String lastProblem = "";
     private volatile boolean hasToldLevel;
     private volatile boolean hasLetOthersClaim;
@@ -125,6 +110,7 @@ public final class ConsumerWorker<E> implements Supplier<Mono<Void>> {
             Function<Delivery<E>, ? extends Publisher<?>> effect) {
         this.calls = calls;
         this.lostErrors = new LostErrors(calls.timers);
+        this.stop = new WorkerStop(calls.timers);
         this.consumer = consumer;
         this.parallelism = parallelism;
         this.type = TypeMapper.of(consumer.eventType());
@@ -140,29 +126,22 @@ public final class ConsumerWorker<E> implements Supplier<Mono<Void>> {
             calls.runningEffects.workers.add(this);
             Disposable hook = Objects.requireNonNullElse(calls.raft.delayCloseFor(this), Disposables.disposed());
             isToldOfClose = !hook.isDisposed();
-            finished.asMono()
+            stop.finished()
                     .doOnSuccess(none -> calls.runningEffects.workers.remove(this))
-                    .then(Mono.defer(() -> isStopUnasked ? dismissed.asMono() : Mono.empty()))
+                    .then(stop.released())
                     .subscribe(null, null, hook::dispose);
-            Mono<Void> work = track(lostErrors.noticedDuring(work()));
+            Mono<Void> work = stop.track(lostErrors.noticedDuring(work()));
             AtomicBoolean isCancelled = new AtomicBoolean();
             sink.onCancel(() -> {
                 isCancelled.set(true);
-                abandon();
-                signal(dismissed);
+                stop.onCancel();
             });
-            work.then(Mono.defer(() -> isStopping ? awaited.asMono() : Mono.empty()))
-                    .then(Mono.defer(() -> isStopUnasked ? noticeClose() : Mono.empty()))
+            work.then(stop.mayComplete())
                     .doOnError(failure -> isCancelled.get(), this::report)
                     .onErrorComplete(failure -> isCancelled.get())
                     .contextWrite(Context.of(sink.contextView()).put(ConsumerWorker.class, true))
                     .subscribe(null, sink::error, sink::success);
         });
-    }
-
-    /** Takes as long as for a worker that polls, so the subscriber's code does not run within the close. */
-    private Mono<Void> noticeClose() {
-        return dismissed.asMono().then(Mono.delay(POLL, calls.timers)).then();
     }
 
     /**
@@ -173,18 +152,17 @@ public final class ConsumerWorker<E> implements Supplier<Mono<Void>> {
         return stop.put(UNASKED, true);
     }
 
-    /** Like {@link #stop(Duration)}, with a context that may be marked as {@link #unasked}. */
+    /**
+     * Begins to stop at once. The result completes when the worker has handed over, or soon after the grace.
+     *
+     * @param caller may be marked as {@link #unasked}
+     */
     public Mono<Void> stop(Duration grace, ContextView caller) {
         if (!isToldOfClose || !caller.hasKey(UNASKED)) {
-            var unused = stop(grace);
+            stop.begin(grace);
             return awaitHandOver();
         }
-        if (!isStopping) {
-            isStopUnasked = true;
-            isStopping = true;
-            signal(stopping);
-            finished.asMono().subscribe(null, null, () -> signal(awaited));
-        }
+        stop.beginUnasked();
         return awaitHandOver().take(grace, calls.timers);
     }
 
@@ -194,39 +172,12 @@ public final class ConsumerWorker<E> implements Supplier<Mono<Void>> {
         return calls.raft == other.raft || calls.raft.equals(other.raft);
     }
 
-    /** Begins to stop at once. The result completes when the worker has handed over, or soon after the grace. */
-    Mono<Void> stop(Duration grace) {
-        isStopping = true;
-        signal(stopping);
-        Mono<Void> late = Mono.delay(grace.compareTo(LONGEST_GRACE) < 0 ? grace : LONGEST_GRACE, calls.timers)
-                .doOnTerminate(() -> {
-                    mayAcknowledge = false;
-                    signal(overdue);
-                })
-                .then(Mono.delay(CALL_TIMEOUT, calls.timers))
-                .then();
-        Mono.firstWithSignal(finished.asMono(), late).onErrorComplete().subscribe(null, null, () -> signal(awaited));
-        return awaited.asMono();
-    }
-
-    /**
-     * Stops, and counts no further effect as done: the application may close what effects use, and errors may then be
-     * caught and pass for success.
-     */
-    private void abandon() {
-        mayAcknowledge = false;
-        var unused = stop(ConsumerLease.GRACE);
-    }
-
     /**
      * Stops the worker before its client closes, and waits for the handover. A stop that was asked for is not changed.
      */
     @Override
     public Mono<Void> get() {
-        if (!isStopping || isStopUnasked) {
-            abandon();
-        }
-        signal(dismissed);
+        stop.onClose();
         return awaitHandOver();
     }
 
@@ -238,41 +189,7 @@ public final class ConsumerWorker<E> implements Supplier<Mono<Void>> {
 
     /** Completes when a stopping worker has handed over or run out of time; at once if the worker is not stopping. */
     Mono<Void> awaitHandOver() {
-        return Mono.deferContextual(caller -> isStopping && !isOwnEffect(caller) ? awaited.asMono() : Mono.empty());
-    }
-
-    boolean isStopping() {
-        return isStopping;
-    }
-
-    boolean mayAcknowledge() {
-        return mayAcknowledge;
-    }
-
-    Mono<Void> stopping() {
-        return stopping.asMono();
-    }
-
-    /** Completes when the grace is over for the effects of a lease that ends now. */
-    Mono<Void> overdue() {
-        return isStopping
-                ? overdue.asMono()
-                : Mono.delay(ConsumerLease.GRACE, calls.timers).then();
-    }
-
-    /** Keeps the worker from counting as finished until this part has ended. Subscribe to the result exactly once. */
-    Mono<Void> track(Mono<Void> part) {
-        partCount.incrementAndGet();
-        return part.doOnTerminate(() -> {
-            if (partCount.decrementAndGet() == 0) {
-                signal(finished);
-            }
-        });
-    }
-
-    private static void signal(Sinks.Empty<Void> sink) {
-        // The result is ignored, because the emission fails only if the sink is complete already.
-        var unused = sink.tryEmitEmpty();
+        return Mono.deferContextual(caller -> isOwnEffect(caller) ? Mono.empty() : stop.handedOver());
     }
 
     private Mono<Void> work() {
@@ -283,13 +200,13 @@ public final class ConsumerWorker<E> implements Supplier<Mono<Void>> {
                         : backlog.leased() && toSucceed() == null
                                 ? pause(POLL).then(Mono.empty())
                                 : letOthersClaimFirst(backlog));
-        return Mono.firstWithSignal(stopping().then(Mono.empty()), claimable)
+        return Mono.firstWithSignal(stop.begun().then(Mono.empty()), claimable)
                 .flatMap(this::claim)
                 .onErrorResume(
                         ConsumerWorker::mayPass,
                         problem ->
                                 Mono.<Void>fromRunnable(() -> report(problem)).then(pause(POLL)))
-                .repeat(() -> !isStopping)
+                .repeat(() -> !stop.isBegun())
                 .onErrorComplete(RaftException.Closed.class)
                 .then();
     }
@@ -322,7 +239,7 @@ public final class ConsumerWorker<E> implements Supplier<Mono<Void>> {
     /** Waits for the duration, or until the worker begins to stop. */
     Mono<Void> pause(Duration duration) {
         return Mono.firstWithSignal(
-                stopping(), Mono.delay(duration, calls.timers).then());
+                stop.begun(), Mono.delay(duration, calls.timers).then());
     }
 
     /** Submits a command that takes, renews or releases the lease, apart from the client's other commands. */

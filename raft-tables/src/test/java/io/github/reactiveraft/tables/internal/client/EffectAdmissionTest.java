@@ -46,7 +46,7 @@ class EffectAdmissionTest {
 
     @Test
     void effectDoesNotBeginOnceItsWorkerIsStopping() {
-        worker.stop(Duration.ofMinutes(1)).subscribe();
+        worker.stop.begin(Duration.ofMinutes(1));
 
         run(() -> heard.add("effect"));
 
