@@ -4,12 +4,10 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.EntryBatch;
 import io.github.reactiveraft.api.model.Era;
 import io.github.reactiveraft.api.model.HardState;
-import io.github.reactiveraft.api.model.Incarnation;
 import io.github.reactiveraft.api.model.Proposal;
 import io.github.reactiveraft.api.model.Recovered;
 import io.github.reactiveraft.api.spi.LogStorage;
@@ -51,7 +49,6 @@ class LostEndRecoveryTest {
 
     private JournalHost.Log log = new JournalHost(1).logs.get(0);
     private CrashDisk disk = new CrashDisk();
-    private HardState state = HardState.INITIAL.inTerm(1, null);
 
     @ParameterizedTest
     @EnumSource
@@ -59,18 +56,6 @@ class LostEndRecoveryTest {
         suffer(damage, true);
         assertThatThrownBy(this::start).isInstanceOf(StorageException.class);
 
-        assertRecovers();
-    }
-
-    /** The lost end may have added the member that it has met, so that one may have the entries. */
-    @ParameterizedTest
-    @EnumSource(names = {"ZEROED_END", "CUT_FILE", "DELETED_FILE", "FLIPPED_BIT"})
-    void onlyVoterThatHasMetAnUnknownMemberWaitsForARepair(Damage damage) throws IOException {
-        state = state.knowing(NodeId.of("added"), Incarnation.of(7));
-        suffer(damage, true);
-
-        assertThat(RaftStorage.on(disk).inspect().verdict()).isEqualTo(StorageVerdict.DOUBTFUL);
-        assertThat(start().isDoubtful()).isTrue();
         assertRecovers();
     }
 
@@ -210,7 +195,7 @@ class LostEndRecoveryTest {
         for (int index = 1; index <= ENTRY_COUNT; index++) {
             Proposal entry = Proposal.command(Bytes.of(text(index).repeat(8).getBytes(ISO_8859_1)));
             EntryBatch batch = EntryBatch.encode(index, 1, 0, List.of(entry));
-            storage.write(List.of(new LogWrite(state, 0, batch)));
+            storage.write(List.of(new LogWrite(HardState.INITIAL.inTerm(1, null), 0, batch)));
         }
         storage.close();
     }

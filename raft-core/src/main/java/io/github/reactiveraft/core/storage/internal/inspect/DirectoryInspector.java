@@ -43,7 +43,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Inspects a directory with the code that recovers it, and without writing. Holds the same lock as a node. */
@@ -258,9 +257,8 @@ public final class DirectoryInspector implements Closeable {
             readJournal(names, identity, slot.incarnation());
         }
         log.inspect(names, owner, snapshots, replay, lastSync(slot));
-        Set<NodeId> met = state == null ? Set.of() : state.incarnations().keySet();
         boolean isAlone = identity != null
-                && log.isAlone(identity.owner().node(), snapshots.membership(identity.initialMembers()), met);
+                && log.isAlone(identity.owner().node(), snapshots.membership(identity.initialMembers()));
         StorageVerdict loss = isAlone ? StorageVerdict.CORRUPT : StorageVerdict.DOUBTFUL;
         EntryId lastKnown = judgeLosses(names, term, loss);
         if (owner != null && !isJournalMissing && ForcedRecoveryFile.givesUpAfter(disk, owner, term, lastEntry())) {

@@ -1,6 +1,5 @@
 package io.github.reactiveraft.core.storage.internal.inspect;
 
-import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.model.EntryId;
 import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.api.model.TermRun;
@@ -24,7 +23,6 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -78,10 +76,10 @@ final class LogInspector implements Closeable, LogScan.Report {
     }
 
     /** See {@link LogScanResult#isAlone}. */
-    boolean isAlone(String owner, Membership before, Set<NodeId> met) {
+    boolean isAlone(String owner, Membership before) {
         return scan == null
                 ? LogScanResult.isOnlyVoter(owner, before)
-                : scan.log().isAlone(owner, before, met);
+                : scan.log().isAlone(owner, before);
     }
 
     /** The positions of all readable entries, in order. Behind damage, these may have been in the log. */

@@ -187,10 +187,7 @@ final class LogRecovery {
 
     private boolean isAlone(LogScanResult log) {
         Membership before = files.snapshots().membership(files.identity().initialMembers());
-        return log.isAlone(
-                files.identity().owner().node(),
-                before,
-                files.state().state().incarnations().keySet());
+        return log.isAlone(files.identity().owner().node(), before);
     }
 
     /**

@@ -11,10 +11,8 @@ import io.github.reactiveraft.core.storage.internal.log.Segment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -88,25 +86,17 @@ public final class LogScanResult {
 
     /**
      * Whether only the owner of this log votes, so that no other member needs to have what it has lost. The latest
-     * membership counts that can be read, even behind damage. But if the owner has met a member that no readable
-     * membership names, the lost part may have added that one.
+     * membership counts that can be read, even behind damage.
      *
      * @param owner the name of the node
      * @param before the membership that the log begins with: that of the snapshot, or the initial one
-     * @param met the members that the owner's hard state knows
      */
-    public boolean isAlone(String owner, Membership before, Set<NodeId> met) {
+    public boolean isAlone(String owner, Membership before) {
         Membership latest = latest(before, index);
         for (LogIndex readable : runs) {
             latest = latest(latest, readable);
         }
-        return isOnlyVoter(owner, latest) && met.stream().allMatch(node -> before.hasMember(node) || names(node));
-    }
-
-    private boolean names(NodeId node) {
-        return Stream.concat(Stream.of(index), runs.stream())
-                .flatMap(log -> log.memberships().values().stream())
-                .anyMatch(membership -> membership.hasMember(node));
+        return isOnlyVoter(owner, latest);
     }
 
     private Membership latest(Membership before, LogIndex log) {
