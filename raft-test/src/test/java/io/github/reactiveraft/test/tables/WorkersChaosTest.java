@@ -102,6 +102,34 @@ class WorkersChaosTest {
         assertThat(paid).hasSize(50);
     }
 
+    /** One card is refused at once, the calls for another run into a long timeout, and other orders are rare. */
+    @Seeds(2)
+    void failingCustomersDelayNobodyElse(RaftClusters clusters) {
+        RandomGenerator random = new SplittableRandom(clusters.seed());
+        Payouts site = siteOn(clusters);
+        Map<String, Integer> failsAfter = Map.of("blocked", 50, "slow", random.nextInt(10_000, 200_000));
+        Set<Integer> paid = new TreeSet<>();
+        site.orderFor("blocked", "slow");
+        for (String name : List.of("first", "second")) {
+            site.client(name)
+                    .consume(PAYMENTS, 64, delivery -> {
+                        Integer millis =
+                                failsAfter.get(delivery.event().customer().orElseThrow());
+                        return millis == null
+                                ? Mono.just(paid.add(delivery.event().number()))
+                                : site.after(millis).then(Mono.error(new IllegalStateException("It has failed")));
+                    })
+                    .subscribe();
+        }
+
+        for (int count = 1; count <= 8; count++) {
+            site.advance(random.nextInt(30_000, 90_000));
+            site.orderFor("c" + count);
+            site.advance(4_000);
+            assertThat(paid).hasSize(count);
+        }
+    }
+
     /** A call hangs from a lease that an outage has ended. Its process is never idle, because orders keep coming. */
     @Seeds(2)
     void busyProcessWithAHangingCallGivesWay(RaftClusters clusters) {
@@ -223,6 +251,12 @@ class WorkersChaosTest {
     @Seeds(50)
     void busyProcessWithAHangingCallGivesWayWithManySeeds(RaftClusters clusters) {
         busyProcessWithAHangingCallGivesWay(clusters);
+    }
+
+    @Tag("sweep")
+    @Seeds(50)
+    void failingCustomersDelayNobodyElseWithManySeeds(RaftClusters clusters) {
+        failingCustomersDelayNobodyElse(clusters);
     }
 
     @Tag("sweep")

@@ -18,10 +18,16 @@ final class FailureTimeout {
     private long reading;
     private boolean isGivingUp;
 
-    /** Until when a worker that is giving up waits for the attempts that still run. */
+    /**
+     * Until when a worker that is giving up still begins new events. Each attempt from before has then ended or counts
+     * as hanging, so a slow one holds up no other key.
+     */
     private long givesUpAt;
 
     private long longestAttempt;
+
+    /** Since the last success, with a margin. It is limited, because retries may pause for that long. */
+    private long slowestFailure;
 
     FailureTimeout(long now) {
         progressAt = now;
@@ -30,7 +36,7 @@ final class FailureTimeout {
     synchronized void onSuccess(long now) {
         progressAt = now;
         isGivingUp = false;
-        longestAttempt = 0;
+        slowestFailure = 0;
     }
 
     /** Stops giving up until a later failure, without a new timeout. */
@@ -50,11 +56,13 @@ final class FailureTimeout {
      */
     synchronized void onFailure(long took, long now, EventQueues queues) {
         long margin = took + took / 4;
-        longestAttempt = Math.max(longestAttempt, margin);
+        slowestFailure = Math.max(slowestFailure, Math.min(margin, LEAST.toNanos()));
+        long patience = Math.max(margin, slowestFailure);
         long longest = Math.max(LEAST.toNanos(), Math.max(2 * took, TIMES_THE_READING * reading));
-        if (!isGivingUp && now - progressAt >= longest && queues.hasTriedAll(now - longestAttempt)) {
+        if (!isGivingUp && now - progressAt >= longest && queues.hasTriedAll(now - patience)) {
             isGivingUp = true;
-            givesUpAt = now + margin;
+            givesUpAt = now + patience;
+            longestAttempt = patience;
         }
     }
 
