@@ -44,6 +44,11 @@ public final class Immutables {
         return sorted.orElseGet(() -> OrderedPSet.from(set).plus(element));
     }
 
+    /** Returns an empty set in the order of {@link #withSorted}, which also takes elements that are not comparable. */
+    public static <E> SortedSet<E> emptySorted() {
+        return FrozenSortedSet.empty();
+    }
+
     /**
      * Returns a copy of a sorted set that has this element. Like a set of the state, it has the order of keys, and
      * ignores any comparator or {@link Comparable}.

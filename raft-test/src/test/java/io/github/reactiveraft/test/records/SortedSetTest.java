@@ -110,6 +110,16 @@ class SortedSetTest {
                 .containsExactlyElementsOf(IN_ORDER);
     }
 
+    @Test
+    void emptySetLooksUpRecordsThatAreNotComparable() {
+        SortedSet<Turn> none = Immutables.emptySorted();
+
+        assertThat(none.contains(IN_ORDER.get(0))).isFalse();
+        assertThat(none.subSet(IN_ORDER.get(0), IN_ORDER.get(1))).isEmpty();
+        assertThat(Immutables.withSorted(Immutables.withSorted(none, IN_ORDER.get(1)), IN_ORDER.get(0)))
+                .containsExactlyElementsOf(IN_ORDER.subList(0, 2));
+    }
+
     enum Urgency {
         URGENT {},
         LOW

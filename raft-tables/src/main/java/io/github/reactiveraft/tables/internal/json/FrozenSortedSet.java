@@ -14,6 +14,11 @@ public final class FrozenSortedSet<E> extends FrozenSet<E> implements SortedSet<
         super(map);
     }
 
+    /** An empty set in the order of keys. */
+    public static <E> SortedSet<E> empty() {
+        return TreePSet.empty(new KeyOrder(KeyOrder::keyByClass));
+    }
+
     /** A copy of any sorted set with one more element, in the order in which it is stored. */
     public static <E> SortedSet<E> plus(SortedSet<E> set, E element) {
         if (set instanceof FrozenSortedSet<E> frozen) {
