@@ -12,14 +12,18 @@ import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
+import org.reactivestreams.Subscriber;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.core.Ordered;
+import reactor.core.Disposable;
 import reactor.core.publisher.Mono;
 import reactor.util.context.Context;
 
@@ -84,13 +88,18 @@ final class ShutdownListener implements ApplicationListener<ContextClosedEvent>,
     @Override
     public void stop() {
         hasWorkersToStop = false;
-        if (awaitsTermination("execution") || awaitsTermination("scheduling")) {
+        Optional<String> need = laterNeed();
+        if (need.isPresent()) {
             if (!watches.workers().isEmpty()) {
                 LOG.warn(
-                        "With await-termination, tasks may need the workers of durable consumers until the end, so"
-                                + " running effects will be repeated. If no request or task waits for effects, call stopWorkers on ContextClosedEvent");
+                        "Because {}, the workers of durable consumers go on, and running effects will be repeated."
+                                + " Call stopWorkers as soon as nothing waits for effects any more",
+                        need.get());
             }
             return;
+        }
+        if (!watches.workers().isEmpty()) {
+            LOG.info("The workers of durable consumers stop. If a bean still needs them, let it depend on their beans");
         }
         Context unasked = ConsumerWorker.unasked(Context.empty());
         List<Mono<Void>> stops = new ArrayList<>();
@@ -112,6 +121,20 @@ final class ShutdownListener implements ApplicationListener<ContextClosedEvent>,
         } catch (ExecutionException | TimeoutException failure) {
             LOG.warn("The workers of durable consumers have not stopped, so effects may be repeated", failure);
         }
+    }
+
+    /** How the application has declared that it needs its workers while its beans are destroyed. */
+    private Optional<String> laterNeed() {
+        if (awaitsTermination("execution") || awaitsTermination("scheduling")) {
+            return Optional.of("await-termination is set");
+        }
+        ConfigurableListableBeanFactory beans = context.getBeanFactory();
+        // The bean of a worker is what subscribe() has returned.
+        return Stream.of(beans.getSingletonNames())
+                .filter(name -> beans.getSingleton(name) instanceof Disposable bean && bean instanceof Subscriber)
+                .flatMap(name -> Stream.of(beans.getDependentBeans(name))
+                        .map(user -> "the bean " + user + " depends on the subscription " + name))
+                .findFirst();
     }
 
     /** With {@code await-termination}, an executor of Spring Boot waits for its tasks only when it is destroyed. */

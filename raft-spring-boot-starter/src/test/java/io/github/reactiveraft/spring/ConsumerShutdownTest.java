@@ -19,9 +19,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.DependsOn;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.EventListener;
 import org.springframework.core.task.AsyncTaskExecutor;
@@ -126,6 +128,32 @@ class ConsumerShutdownTest extends ApplicationFixture {
         application.close();
 
         assertThat(task).succeedsWithin(LIMIT).isEqualTo(Optional.of("sent"));
+    }
+
+    static class Draining {
+        final CompletableFuture<Boolean> sent = new CompletableFuture<>();
+
+        @Bean(destroyMethod = "dispose")
+        Disposable mailer(ServiceClient client) {
+            return client.consume(MAILER, delivery -> Mono.just(sent.complete(true)))
+                    .subscribe();
+        }
+
+        @Bean
+        @DependsOn("mailer")
+        DisposableBean lastMail(ServiceClient client) {
+            return () -> client.submit(new Send()).then(Mono.fromFuture(sent)).block(LIMIT);
+        }
+    }
+
+    @Test
+    void workerGoesOnForABeanThatDependsOnIt() {
+        var application = start(node(1, 1) + " raft.warm-up=false", Least.class, Mail.class, Draining.class);
+        CompletableFuture<Boolean> sent = application.getBean(Draining.class).sent;
+
+        application.close();
+
+        assertThat(sent).isCompletedWithValue(true);
     }
 
     /** An application may exit when its worker ends, which blocks for ever on the thread of the shutdown. */
