@@ -6,6 +6,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import reactor.core.Disposable;
 import reactor.core.publisher.Mono;
@@ -33,6 +34,7 @@ final class InFlightLimit {
     private int sentCount;
     private int sentReadCount;
     private long sentBytes;
+    private long endedBytes;
     private @Nullable Pace pace;
     private boolean isNarrow;
     private boolean isSending;
@@ -62,6 +64,10 @@ final class InFlightLimit {
         private long bytes = LEAST_BYTES;
         private long fastest = Long.MAX_VALUE;
 
+        // When the latest request was sent that got an answer, and the latest whose caller has cancelled.
+        private long answered = Long.MIN_VALUE;
+        private long cancelled = Long.MIN_VALUE;
+
         Pace(Duration allowed, Scheduler clock) {
             this.allowedNanos = allowed.toNanos();
             this.clock = clock;
@@ -79,6 +85,7 @@ final class InFlightLimit {
          * becomes the base.
          */
         void onAnswer(long bytesUnderWay, boolean wasAlone, long sentAt) {
+            answered = Math.max(answered, sentAt);
             long delay = Math.max(1, now() - sentAt);
             fastest = wasAlone && bytesUnderWay < LEAST_BYTES ? delay : Math.min(fastest, delay);
             long allowedQueue = Math.max(0, allowedNanos - fastest) + allowedNanos;
@@ -88,6 +95,13 @@ final class InFlightLimit {
                 bytes = Math.max(bytes, fitting);
             } else {
                 bytes = bytesUnderWay < 2 * LEAST_BYTES && !wasAlone ? 0 : fitting;
+            }
+        }
+
+        /** Callers may wait here for so long that they give up before any answer. Then only renewals tell the delay. */
+        void onRenewal(long bytesUnderWay, long sentAt) {
+            if (cancelled > answered) {
+                onAnswer(bytesUnderWay, false, sentAt);
             }
         }
     }
@@ -108,7 +122,12 @@ final class InFlightLimit {
 
     /** Subscribes to a command when it is its turn. */
     <T> Mono<T> inTurn(int bytes, Mono<T> request) {
-        return inTurn(bytes, false, Mono.defer(() -> timed(request)));
+        return inTurn(bytes, false, Mono.defer(() -> timed(request, (long) bytes + Pace.REQUEST_BYTES)));
+    }
+
+    /** Subscribes at once to what keeps a session. */
+    <T> Mono<T> outOfTurn(Mono<T> renewal) {
+        return Mono.defer(() -> timed(renewal, 0));
     }
 
     /** A read is not in the log, so it is not paced, and passes the commands that are. */
@@ -124,19 +143,27 @@ final class InFlightLimit {
         });
     }
 
-    private synchronized <T> Mono<T> timed(Mono<T> request) {
+    /** @param ownBytes what the request adds to the bytes under way; 0 for a renewal */
+    private synchronized <T> Mono<T> timed(Mono<T> request, long ownBytes) {
         Pace timing = pace;
         if (timing == null) {
             return request;
         }
         long bytesUnderWay = bytesUnderWay();
+        long endedBefore = endedBytes;
+        // A request may overtake others, and its delay says nothing about those.
+        LongSupplier awaited = () -> Math.min(bytesUnderWay, endedBytes - endedBefore + ownBytes);
         boolean isAlone = sentCount - sentReadCount == 1;
         long sentAt = timing.now();
-        return request.doOnNext(answer -> {
-            synchronized (this) {
-                timing.onAnswer(bytesUnderWay, isAlone, sentAt);
-            }
-        });
+        if (ownBytes == 0) {
+            return request.doOnNext(answer -> locked(() -> timing.onRenewal(awaited.getAsLong(), sentAt)));
+        }
+        return request.doOnCancel(() -> locked(() -> timing.cancelled = Math.max(timing.cancelled, sentAt)))
+                .doOnNext(answer -> locked(() -> timing.onAnswer(awaited.getAsLong(), isAlone, sentAt)));
+    }
+
+    private synchronized void locked(Runnable change) {
+        change.run();
     }
 
     private long bytesUnderWay() {
@@ -187,6 +214,7 @@ final class InFlightLimit {
                 sentCount--;
                 sentReadCount -= turn.isRead ? 1 : 0;
                 sentBytes -= turn.bytes;
+                endedBytes += turn.isRead ? 0 : turn.bytes + Pace.REQUEST_BYTES;
             } else if (waiting.remove(turn)) {
                 waitingBytes -= turn.bytes;
             }

@@ -9,6 +9,7 @@ import io.github.reactiveraft.test.RaftClusterExtension;
 import io.github.reactiveraft.test.RaftClusters;
 import io.github.reactiveraft.test.sim.NetworkModel;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -132,6 +133,31 @@ class ImportUnderLockTest {
 
         // The last value comes after 45 s. With 32 KiB for each round trip, it would be written after two minutes.
         assertThat(cluster.elapsed().minus(begin)).isLessThan(Duration.ofSeconds(55));
+    }
+
+    @Test
+    void callersThatGiveUpAreServedAgainAfterAFailover(RaftClusters clusters) {
+        var cluster = start(clusters);
+        var near = cluster.followers().get(0);
+        var far = cluster.followers().get(1);
+        for (var other : List.of(near, cluster.leader())) {
+            cluster.slowLink(other, far, Duration.ofMillis(70));
+            cluster.slowLink(far, other, Duration.ofMillis(70));
+        }
+        Recipes recipes = Recipes.over(near.raft().orElseThrow(), Duration.ofSeconds(10), cluster.scheduler());
+        Flux<Boolean> areAnswered = Flux.interval(Duration.ofMillis(20), cluster.scheduler())
+                .take(1_000)
+                .flatMapSequential(tick -> fill(recipes, 1, 10_000)
+                        .hasElements()
+                        .timeout(Duration.ofMillis(500), Mono.just(false), cluster.scheduler()));
+        var answers = recipes.lock("import").guard(areAnswered).collectList().toFuture();
+        cluster.advance(Duration.ofSeconds(3));
+
+        cluster.crash(cluster.leader());
+        cluster.advance(Duration.ofSeconds(20));
+
+        assertThat(answers).isCompleted();
+        assertThat(answers.join().subList(750, 1_000)).containsOnly(true);
     }
 
     private static RaftCluster<RecipeMessage, RecipeMessage, RecipeMessage> start(RaftClusters clusters) {
