@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.reactivestreams.Publisher;
@@ -126,6 +127,35 @@ class SlowLeaderTest {
 
         assertThat(cluster.leader()).isNotSameAs(slow);
         assertThat(sentences(cluster)).allMatch(text -> text.contains(slow.id() + " is slow because of pauses"));
+    }
+
+    @Seeds(2)
+    void preferredLeaderThatMostlyPausesHandsOverToAnotherRegionForGood(RaftClusters clusters) {
+        leavesForGood(
+                clusters,
+                (cluster, slow) -> cluster.pauseRepeatedly(slow, Duration.ofMillis(600), Duration.ofMillis(700)));
+    }
+
+    @Seeds(2)
+    void preferredLeaderWithASlowDiskHandsOverToAnotherRegionForGood(RaftClusters clusters) {
+        leavesForGood(clusters, (cluster, slow) -> cluster.slowDisk(slow, 350));
+    }
+
+    private static void leavesForGood(
+            RaftClusters clusters, BiConsumer<RaftCluster<Long, String, Long>, ClusterNode<Long, String, Long>> fault) {
+        RaftCluster<Long, String, Long> cluster = loaded(clusters);
+        var slow = cluster.leader();
+        prefer(cluster, slow);
+        cluster.nodes().forEach(node -> delayLinks(cluster, node, Duration.ofMillis(70)));
+        cluster.advance(Duration.ofSeconds(4));
+
+        fault.accept(cluster, slow);
+        cluster.advance(Duration.ofSeconds(45));
+        assertThat(cluster.leader()).isNotSameAs(slow);
+        long term = term(cluster);
+        cluster.advance(LONG);
+
+        assertThat(term(cluster)).isEqualTo(term);
     }
 
     @Seeds(3)

@@ -100,7 +100,7 @@ public record HandoverRule(NodeId leader, Set<NodeId> voters, Callers callers) {
         });
         return majority < 0 || !figures.isMeasured()
                 ? UNKNOWN
-                : Math.max(untilStored(write, figures), majority) + wait(figures);
+                : Math.max(untilStored(write, figures), majority) + waitAsLeader(figures);
     }
 
     /** The round trip without the member's longest pause, which a ping may have met and must not count twice. */
@@ -119,6 +119,12 @@ public record HandoverRule(NodeId leader, Set<NodeId> voters, Callers callers) {
         return Math.max(0, Math.min(member.pauses(), member.longestPause())) / 2;
     }
 
+    /** A command meets the leader twice, before and after its replication. If it mostly pauses, both times wait. */
+    private static long waitAsLeader(Figures member) {
+        double paused = Math.max(0, Math.min(1, (double) member.pauses() / SECOND));
+        return Math.max(wait(member), (long) (paused * (double) member.longestPause()));
+    }
+
     /**
      * How long the other member's write would take if it led. A leader may write in one piece what its followers get in
      * many, so the leader's write is scaled by how busy the two disks are.
@@ -131,7 +137,7 @@ public record HandoverRule(NodeId leader, Set<NodeId> voters, Callers callers) {
     }
 
     private double way(SpeedTable table, NodeId successor) {
-        double roundTrip = (double) table.roundTrip(leader, successor, 0);
+        double roundTrip = (double) withoutPause(table.roundTrip(leader, successor, 0), table.of(leader));
         double distance = Math.min(roundTrip, (double) table.of(leader).bestRoundTrip());
         return switch (callers) {
             case ANYWHERE -> SHARE_BESIDE_ANY_LEADER * distance;

@@ -75,11 +75,10 @@ public final class Succession {
 
     Rank rank(NodeId member, Membership members) {
         Optional<Slowness> fault = fault(member);
-        // A member that has led over its slow link was replaced by an operator or for its backlog, even if preferred.
-        boolean hasLeftLink = fault.filter(slow -> slow.kind() == Slowness.Kind.LINK && slow.hasLed())
-                .isPresent();
         boolean isPreferred = members.isPreferred(member);
-        if (wouldHandOver(member, members, isPreferred && !hasLeftLink ? Callers.WITH_LEADER : Callers.NEAR_LEADER)) {
+        Callers callers = isPreferred ? Callers.WITH_LEADER : Callers.NEAR_LEADER;
+        // A member that has left with its fault looks faster without the load, so it must pass the strictest test.
+        if (wouldHandOver(member, members, fault.filter(Slowness::hasLed).isPresent() ? Callers.ANYWHERE : callers)) {
             return Rank.SLOW;
         }
         // A slowness that has just ended counts too: its probation begins only when its report ends, some rounds later.
