@@ -179,11 +179,27 @@ class TableDialectsTest extends HostFixture {
                         "1,0.00000012340,12345678.9,",
                         "2,0.00000000,-98765432101,",
                         "3,1.5E+3,0.0001,",
-                        "4,'1.2345E-20,'1.2345E300,",
+                        "4,0.000000000000000000012345,'1.2345E300,",
                         "5,12.50,'1.2345678901234567E7,");
         assertThat(raft("table import sizes -", points).done()).contains("5 already there");
         assertThat(raft("table import sizes - --decimal-separator ,", commas).done())
                 .contains("5 already there");
+    }
+
+    @Test
+    void exportThatHasPassedThroughADatabaseLosesItsApostrophes() {
+        load("key,name,note,country,row.expiresAt\n1,'007,,\"\",\n2,'tis,',DE,\n", "--plain")
+                .done();
+
+        assertThat(raft("table export customers --plain --no-header").done().lines())
+                .containsExactly("1,\"\",007,", "2,DE,'tis,\"\"");
+    }
+
+    @Test
+    void lineThatHasLostItsValueIsRefused() {
+        raft("table import words -", "{\"key\":\"a\"}\n").failed(1);
+
+        assertThat(raft("table export words").done()).isEmpty();
     }
 
     @Test

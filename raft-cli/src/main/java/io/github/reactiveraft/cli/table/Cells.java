@@ -78,7 +78,12 @@ final class Cells {
             throw new IllegalArgumentException(
                     "the cell is NULL, but the field is required: make it an Optional, or give it a value with coalesce()");
         }
-        return cell == null ? null : exactly(column.type(), cell);
+        if (cell == null) {
+            return null;
+        }
+        // An export for spreadsheets may have passed through a database.
+        boolean mayBeGuarded = apostrophes == FileOptions.Apostrophes.remove && cell.startsWith("'");
+        return mayBeGuarded ? toJson(column, cell) : exactly(column.type(), cell);
     }
 
     private String exactly(String type, String cell) {

@@ -127,9 +127,8 @@ final class FileOptions {
 
     /** Throws {@link IllegalArgumentException} if they contradict each other. */
     void requireConsistent() {
-        if (isOfDatabase() && (isSpreadsheet || apostrophes == Apostrophes.remove)) {
-            throw new IllegalArgumentException(
-                    "--plain, --null and --format text exclude --spreadsheet and --apostrophes remove");
+        if (isOfDatabase() && isSpreadsheet) {
+            throw new IllegalArgumentException("--plain, --null and --format text exclude --spreadsheet");
         } else if (!header.isEmpty() && headerLine != null) {
             throw new IllegalArgumentException("Give either --header or --header-line, not both");
         }

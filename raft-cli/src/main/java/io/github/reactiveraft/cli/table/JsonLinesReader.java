@@ -75,7 +75,10 @@ final class JsonLinesReader implements RowReader {
     /** A line with the fields key and value is flat only if it could not be the other form. */
     private boolean isFlat(List<String> names, List<JsonText> values) {
         if (!names.contains("key") || !names.contains("value")) {
-            return true;
+            // A line that has only lost its value must not become a row of defaults.
+            return !FIELDS.containsAll(names)
+                    || !names.contains("key")
+                    || (names.contains(EXPIRY) && !table.named(EXPIRY).isEmpty());
         } else if (!table.types().isRecord(table.valueType())) {
             return !FIELDS.containsAll(names);
         }

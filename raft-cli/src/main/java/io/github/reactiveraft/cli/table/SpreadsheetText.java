@@ -14,6 +14,9 @@ final class SpreadsheetText {
     /** A spreadsheet keeps so many digits of a number. */
     private static final int EXACT_DIGITS = 15;
 
+    /** More places after the point are too hard to read. */
+    private static final int MOST_DECIMALS = 40;
+
     /** It saves so many of a number that has an exponent. */
     private static final int DIGITS_WITH_EXPONENT = 3;
 
@@ -63,9 +66,10 @@ final class SpreadsheetText {
             return number;
         }
         BigDecimal value = keepsScale ? new BigDecimal(number) : new BigDecimal(number).stripTrailingZeros();
-        String plain = value.toPlainString();
-        boolean fits = plain.chars().filter(Character::isDigit).count() <= EXACT_DIGITS;
-        return fits && !(keepsScale && value.scale() < 0) ? plain : number;
+        boolean fits = value.scale() < 0
+                ? !keepsScale && value.precision() - (long) value.scale() <= EXACT_DIGITS
+                : value.precision() <= EXACT_DIGITS && value.scale() <= MOST_DECIMALS;
+        return fits ? value.toPlainString() : number;
     }
 
     /**
