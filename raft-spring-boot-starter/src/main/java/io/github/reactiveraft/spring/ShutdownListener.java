@@ -12,7 +12,6 @@ import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.stream.Stream;
 import org.reactivestreams.Subscriber;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,6 +22,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.core.Ordered;
+import org.springframework.scheduling.concurrent.ThreadPoolTaskExecutor;
 import reactor.core.Disposable;
 import reactor.core.publisher.Mono;
 import reactor.util.context.Context;
@@ -123,18 +123,28 @@ final class ShutdownListener implements ApplicationListener<ContextClosedEvent>,
         }
     }
 
-    /** How the application has declared that it needs its workers while its beans are destroyed. */
+    /** Why the application needs its workers while its beans are destroyed. */
     private Optional<String> laterNeed() {
         if (awaitsTermination("execution") || awaitsTermination("scheduling")) {
             return Optional.of("await-termination is set");
         }
         ConfigurableListableBeanFactory beans = context.getBeanFactory();
-        // The bean of a worker is what subscribe() has returned.
-        return Stream.of(beans.getSingletonNames())
-                .filter(name -> beans.getSingleton(name) instanceof Disposable bean && bean instanceof Subscriber)
-                .flatMap(name -> Stream.of(beans.getDependentBeans(name))
-                        .map(user -> "the bean " + user + " depends on the subscription " + name))
-                .findFirst();
+        for (String name : beans.getSingletonNames()) {
+            Object bean = beans.getSingleton(name);
+            String[] users = beans.getDependentBeans(name);
+            // The bean of a worker is what subscribe() has returned.
+            if (bean instanceof Disposable && bean instanceof Subscriber && users.length > 0) {
+                return Optional.of("the bean " + users[0] + " depends on the subscription " + name);
+            } else if (bean instanceof ThreadPoolTaskExecutor executor && isStillWorking(executor)) {
+                return Optional.of("the executor " + name + " still runs tasks");
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** An executor that waits for its tasks only when it is destroyed has not been paused by now. */
+    private static boolean isStillWorking(ThreadPoolTaskExecutor executor) {
+        return executor.isRunning() && executor.getActiveCount() > 0;
     }
 
     /** With {@code await-termination}, an executor of Spring Boot waits for its tasks only when it is destroyed. */

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -26,7 +26,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.DependsOn;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.EventListener;
-import org.springframework.core.task.AsyncTaskExecutor;
+import org.springframework.scheduling.concurrent.ThreadPoolTaskExecutor;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RestController;
 import reactor.core.Disposable;
@@ -107,8 +107,8 @@ class ConsumerShutdownTest extends ApplicationFixture {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void workersGoOnUntilTheExecutorsHaveFinishedTheirTasks(boolean awaitsTermination) {
+    @CsvSource({"false, false", "true, false", "false, true"})
+    void workersGoOnUntilTheExecutorsHaveFinishedTheirTasks(boolean awaitsTermination, boolean isSetInCode) {
         String awaiting = " spring.task.execution.shutdown.await-termination";
         var application = start(
                 node(1, 1) + " raft.warm-up=false" + awaiting + "=" + awaitsTermination + awaiting + "-period=30s",
@@ -116,7 +116,10 @@ class ConsumerShutdownTest extends ApplicationFixture {
                 Mail.class,
                 Checkout.class);
         Checkout checkout = application.getBean(Checkout.class);
-        var executor = application.getBean("applicationTaskExecutor", AsyncTaskExecutor.class);
+        var executor = application.getBean("applicationTaskExecutor", ThreadPoolTaskExecutor.class);
+        if (isSetInCode) {
+            executor.setWaitForTasksToCompleteOnShutdown(true);
+        }
         // The delay lets the earlier phases of the shutdown pass.
         CompletableFuture<Optional<String>> task = executor.submitCompletable(() -> Mono.fromFuture(checkout.closing)
                 .doFirst(() -> checkout.arrived.complete(true))
