@@ -6,7 +6,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import reactor.core.Disposable;
 import reactor.core.publisher.Mono;
@@ -36,6 +36,10 @@ final class InFlightLimit {
     private long sentBytes;
     private long endedBytes;
     private @Nullable Pace pace;
+
+    /** How the latest request fared that went out of turn. A new pace begins from there. */
+    private Pace.Sample latestUrgent = new Pace.Sample(0, 0, 0);
+
     private boolean isNarrow;
     private boolean isSending;
 
@@ -51,65 +55,11 @@ final class InFlightLimit {
         }
     }
 
-    /** Estimates how many bytes of requests may be under way without delaying a renewal for too long. */
-    private static final class Pace {
-        /** About what a request takes on a link and in a log beside its values. */
-        private static final int REQUEST_BYTES = 128;
-
-        /** The narrowest usable link carries this in two seconds. */
-        private static final long LEAST_BYTES = 32 * 1024;
-
-        private final long allowedNanos;
-        private final Scheduler clock;
-        private long bytes = LEAST_BYTES;
-        private long fastest = Long.MAX_VALUE;
-
-        // When the latest request was sent that got an answer, and the latest whose caller has cancelled.
-        private long answered = Long.MIN_VALUE;
-        private long cancelled = Long.MIN_VALUE;
-
-        Pace(Duration allowed, Scheduler clock) {
-            this.allowedNanos = allowed.toNanos();
-            this.clock = clock;
-        }
-
-        long now() {
-            return clock.now(TimeUnit.NANOSECONDS);
-        }
-
-        /**
-         * Adjusts the estimate to an answer's delay. It at most doubles, because a few bytes say little about many. A
-         * short delay is allowed twice over, because the way may have become longer, or others may load the cluster.
-         *
-         * <p>If even few bytes take too long, the delay may not be theirs. Then one request goes alone, and its delay
-         * becomes the base.
-         */
-        void onAnswer(long bytesUnderWay, boolean wasAlone, long sentAt) {
-            answered = Math.max(answered, sentAt);
-            long delay = Math.max(1, now() - sentAt);
-            fastest = wasAlone && bytesUnderWay < LEAST_BYTES ? delay : Math.min(fastest, delay);
-            long allowedQueue = Math.max(0, allowedNanos - fastest) + allowedNanos;
-            double part = Math.min(2, (double) allowedQueue / Math.max(1, delay - fastest));
-            long fitting = Math.max(LEAST_BYTES, (long) (bytesUnderWay * part));
-            if (part >= 1) {
-                bytes = Math.max(bytes, fitting);
-            } else {
-                bytes = bytesUnderWay < 2 * LEAST_BYTES && !wasAlone ? 0 : fitting;
-            }
-        }
-
-        /** Callers may wait here for so long that they give up before any answer. Then only renewals tell the delay. */
-        void onRenewal(long bytesUnderWay, long sentAt) {
-            if (cancelled > answered) {
-                onAnswer(bytesUnderWay, false, sentAt);
-            }
-        }
-    }
-
     /** Until the result is disposed, the requests under way delay another one by about twice this time at most. */
     Disposable keepQueueWithin(Duration allowed, Scheduler clock) {
-        Pace own = new Pace(allowed, clock);
+        Pace own;
         synchronized (this) {
+            own = new Pace(allowed, clock, latestUrgent);
             pace = own;
         }
         return () -> {
@@ -122,12 +72,22 @@ final class InFlightLimit {
 
     /** Subscribes to a command when it is its turn. */
     <T> Mono<T> inTurn(int bytes, Mono<T> request) {
-        return inTurn(bytes, false, Mono.defer(() -> timed(request, (long) bytes + Pace.REQUEST_BYTES)));
+        return inTurn(bytes, false, Mono.defer(() -> timed(request, bytes)));
     }
 
     /** Subscribes at once to what keeps a session. */
-    <T> Mono<T> outOfTurn(Mono<T> renewal) {
-        return Mono.defer(() -> timed(renewal, 0));
+    <T> Mono<T> outOfTurn(Mono<T> request, Scheduler clock) {
+        return Mono.defer(() -> {
+            Supplier<Pace.Sample> sample = beginSample(0, clock);
+            return request.doOnNext(answer -> onUrgentAnswer(sample));
+        });
+    }
+
+    private synchronized void onUrgentAnswer(Supplier<Pace.Sample> sample) {
+        latestUrgent = sample.get();
+        if (pace != null) {
+            pace.onRenewal(latestUrgent);
+        }
     }
 
     /** A read is not in the log, so it is not paced, and passes the commands that are. */
@@ -143,23 +103,26 @@ final class InFlightLimit {
         });
     }
 
-    /** @param ownBytes what the request adds to the bytes under way; 0 for a renewal */
-    private synchronized <T> Mono<T> timed(Mono<T> request, long ownBytes) {
+    private synchronized <T> Mono<T> timed(Mono<T> request, int bytes) {
         Pace timing = pace;
         if (timing == null) {
             return request;
         }
-        long bytesUnderWay = bytesUnderWay();
-        long endedBefore = endedBytes;
-        // A request may overtake others, and its delay says nothing about those.
-        LongSupplier awaited = () -> Math.min(bytesUnderWay, endedBytes - endedBefore + ownBytes);
+        Supplier<Pace.Sample> sample = beginSample((long) bytes + Pace.REQUEST_BYTES, timing.clock);
         boolean isAlone = sentCount - sentReadCount == 1;
-        long sentAt = timing.now();
-        if (ownBytes == 0) {
-            return request.doOnNext(answer -> locked(() -> timing.onRenewal(awaited.getAsLong(), sentAt)));
-        }
-        return request.doOnCancel(() -> locked(() -> timing.cancelled = Math.max(timing.cancelled, sentAt)))
-                .doOnNext(answer -> locked(() -> timing.onAnswer(awaited.getAsLong(), isAlone, sentAt)));
+        return request.doOnCancel(() -> locked(() -> timing.onCancel(sample.get())))
+                .doOnNext(answer -> locked(() -> timing.onAnswer(sample.get(), isAlone)));
+    }
+
+    /** The result ends the sample. A request may overtake others, so only those count that have ended before it. */
+    private synchronized Supplier<Pace.Sample> beginSample(long ownBytes, Scheduler clock) {
+        long underWay = bytesUnderWay();
+        long endedBefore = endedBytes;
+        long sentAt = clock.now(TimeUnit.NANOSECONDS);
+        return () -> new Pace.Sample(
+                Math.min(underWay, endedBytes - endedBefore + ownBytes),
+                sentAt,
+                clock.now(TimeUnit.NANOSECONDS) - sentAt);
     }
 
     private synchronized void locked(Runnable change) {
@@ -197,7 +160,7 @@ final class InFlightLimit {
     }
 
     private boolean fits(Turn turn) {
-        boolean isPaced = isNarrow || (!turn.isRead && pace != null && bytesUnderWay() > pace.bytes);
+        boolean isPaced = isNarrow || (!turn.isRead && pace != null && bytesUnderWay() > pace.bytes());
         return sentCount == 0 || (!isPaced && sentCount < MOST_SENT && sentBytes + turn.bytes <= MOST_SENT_BYTES);
     }
 

@@ -79,7 +79,7 @@ final class RecipeClient {
 
     /** For what keeps a session: it goes before all requests that wait. */
     <R extends RecipeMessage> Mono<R> submitUrgent(Command<R> command) {
-        return call(() -> window.outOfTurn(client.submit(command)));
+        return call(() -> window.outOfTurn(client.submit(command), sessionTimers));
     }
 
     /** Holds other requests back for as long as a renewal is late. */

@@ -136,6 +136,25 @@ class ImportUnderLockTest {
     }
 
     @Test
+    void takingALockDoesNotDisturbASteadyLoad(RaftClusters clusters) {
+        var cluster = start(clusters);
+        var follower = cluster.followers().get(0);
+        cluster.slowLink(follower, cluster.leader(), Duration.ofMillis(250));
+        Recipes recipes = Recipes.over(follower.raft().orElseThrow(), Duration.ofSeconds(10), cluster.scheduler());
+        Flux<Long> millis = Flux.interval(Duration.ofMillis(10), cluster.scheduler())
+                .take(800)
+                .flatMapSequential(tick -> fill(recipes, 1, 10_000).elapsed(cluster.scheduler()), 800)
+                .map(answer -> answer.getT1());
+        Mono<Void> lock = Mono.delay(Duration.ofSeconds(5), cluster.scheduler())
+                .then(recipes.lock("import").guard(Mono.never()));
+
+        // The first commands wait for the client's session and the follower's window.
+        StepVerifier.create(cluster.drive(millis.takeUntilOther(lock).skip(400).collectList()))
+                .assertNext(all -> assertThat(all).hasSize(400).allMatch(each -> each < 400))
+                .verifyComplete();
+    }
+
+    @Test
     void callersThatGiveUpAreServedAgainAfterAFailover(RaftClusters clusters) {
         var cluster = start(clusters);
         var near = cluster.followers().get(0);
