@@ -11,6 +11,7 @@ import io.github.reactiveraft.api.host.GroupId;
 import io.github.reactiveraft.api.host.GroupSpec;
 import io.github.reactiveraft.api.host.HostAdmin;
 import io.github.reactiveraft.api.host.HostStatus;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashSet;
@@ -114,6 +115,28 @@ class HostOutageTest {
         hosts.advance(Duration.ofSeconds(8));
 
         assertThat(healthAfter(hosts, "h1", 0).reason()).contains("waits for its replica of a.0of6");
+    }
+
+    @Test
+    void groupWhoseLogsAreDamagedKeepsNoHostUnready() throws IOException {
+        BusyHosts busy = new BusyHosts(1, false, "h1", "h2", "h3");
+        busy.load(0, 5);
+        busy.hosts.crash("h3");
+        busy.load(0, 20);
+        for (String host : List.of("h1", "h2")) {
+            busy.hosts.crash(host);
+            var place = BusyHosts.find(busy.replica(host, 0), busy.commands(0).get(10))
+                    .orElseThrow();
+            place.disk().flip(place.file(), place.position(), 1);
+            busy.hosts.simulator().group(busy.id(0)).checks().onDamaged(NodeId.of(host));
+        }
+
+        List.of("h1", "h2", "h3").forEach(busy.hosts::restart);
+
+        assertThat(busy.serving()).containsExactlyInAnyOrder(1, 2, 3, 4, 5);
+        assertThat(List.of("h1", "h2", "h3"))
+                .allSatisfy(
+                        host -> assertThat(healthAfter(busy.hosts, host, 100)).matches(Health::isReady));
     }
 
     @Test

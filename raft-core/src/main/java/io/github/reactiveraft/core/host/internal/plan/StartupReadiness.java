@@ -1,6 +1,7 @@
 package io.github.reactiveraft.core.host.internal.plan;
 
 import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.session.ProblemCode;
 import io.github.reactiveraft.core.host.internal.catalog.CatalogGroup;
 import java.util.List;
 import java.util.Optional;
@@ -52,8 +53,12 @@ public record StartupReadiness(ClusterView view, NodeId self, Set<String> kinds)
         return replica.state() == HostReport.State.STOPPED || canElect(group);
     }
 
+    /** A damaged log is repaired as soon as the others have elected a leader. */
     private boolean hasFailed(CatalogGroup group) {
-        return !view.replica(group, self).problem().isEmpty();
+        return view.replica(group, self)
+                .problem()
+                .filter(fault -> fault.code() != ProblemCode.LOG_DAMAGED)
+                .isPresent();
     }
 
     /** Whether all groups have failed, or several of one kind and none of that works. */

@@ -10,6 +10,7 @@ import io.github.reactiveraft.api.RaftStatus;
 import io.github.reactiveraft.api.RaftTiming;
 import io.github.reactiveraft.api.Role;
 import io.github.reactiveraft.api.StateMachine;
+import io.github.reactiveraft.api.StorageHealth;
 import io.github.reactiveraft.api.host.GroupId;
 import io.github.reactiveraft.api.host.LocalReplica;
 import io.github.reactiveraft.api.session.ProblemCode;
@@ -50,6 +51,8 @@ import reactor.core.scheduler.Scheduler;
 public final class HostedReplica implements LocalReplica, GroupHost {
     private static final String STUCK =
             "its tasks do not run, because a state machine blocks or the host is overloaded: look at the threads raft-groups in a thread dump";
+    private static final String DAMAGED =
+            "its log has lost entries by damage: keep all hosts running, and if none leads, see 'Damaged data' in docs/operate/troubleshooting.md";
     private static final String BLOCKED =
             "its state machine is blocked or far behind: look at the threads raft-state in a thread dump, and transfer the leadership if it leads";
 
@@ -243,6 +246,9 @@ public final class HostedReplica implements LocalReplica, GroupHost {
         }
         if (!status.storage().isWritable()) {
             return Optional.of(Fault.ofDisk("", status.storage()));
+        }
+        if (status.storage() == StorageHealth.DAMAGED && status.leader().isEmpty()) {
+            return Fault.of(ProblemCode.LOG_DAMAGED, DAMAGED);
         }
         if (status.leader().filter(shared.oneWay()::cannotCall).isPresent()) {
             return Fault.of(
