@@ -92,10 +92,9 @@ public final class ClusterLinks {
     /** Not at once: new connections from all clients would only delay an election. */
     private Mono<Void> surveyWithoutLeader() {
         return Flux.interval(SURVEY_INTERVAL, timers())
-                .map(tick -> tracker.hasLeader())
-                .buffer(2, 1)
-                .filter(lately -> !lately.contains(true))
-                .doOnNext(lately -> binding.check())
+                .scan(0, (missCount, tick) -> tracker.hasLeader() ? 0 : missCount + 1)
+                .filter(missCount -> missCount >= 2)
+                .doOnNext(missCount -> binding.check())
                 .then();
     }
 
