@@ -187,19 +187,31 @@ class TableDialectsTest extends HostFixture {
     }
 
     @Test
-    void exportThatHasPassedThroughADatabaseLosesItsApostrophes() {
-        load("key,name,note,country,row.expiresAt\n1,'007,,\"\",\n2,'tis,',DE,\n", "--plain")
-                .done();
+    void apostrophesInADatabasesFileAreRemovedOnlyOnRequest() {
+        String names = "key,name,note,country,row.expiresAt";
+        String rows = "1,'007,,\"\",\n2,'tis,',DE,\n";
+        String export = "table export customers --plain --no-header";
 
-        assertThat(raft("table export customers --plain --no-header").done().lines())
-                .containsExactly("1,\"\",007,", "2,DE,'tis,\"\"");
+        assertThat(load(names + "\n" + rows, "--plain").out()).contains("--apostrophes remove");
+        assertThat(raft(export).done()).isEmpty();
+
+        load(rows, "--plain --header " + names).done();
+        assertThat(raft(export).done().lines()).containsExactly("1,\"\",'007,", "2,DE,'tis,'");
+
+        load(names + "\n" + rows, "--plain --apostrophes remove --overwrite").done();
+        assertThat(raft(export).done().lines()).containsExactly("1,\"\",007,", "2,DE,'tis,\"\"");
     }
 
     @Test
-    void lineThatHasLostItsValueIsRefused() {
-        raft("table import words -", "{\"key\":\"a\"}\n").failed(1);
+    void lineThatHasLostItsValueIsRefusedAlone() {
+        Run run = raft("table import words -", "{\"key\":\"a\"}\n{\"key\":\"b\",\"value\":{}}\n");
 
-        assertThat(raft("table export words").done()).isEmpty();
+        run.failed(1);
+        assertThat(run.out()).contains("Line 1: a line needs the fields key and value");
+        assertThat(raft("table export words").done().lines())
+                .singleElement()
+                .asString()
+                .contains("\"b\"");
     }
 
     @Test

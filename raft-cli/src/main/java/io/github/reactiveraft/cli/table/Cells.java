@@ -41,8 +41,15 @@ final class Cells {
         this.types = types;
         this.numbers = new Numbers(options.decimalSeparator, isPointUsual);
         this.times = new Times(options.dateFormats, options.timeZone, options.firstYear);
-        this.apostrophes =
-                options.apostrophes == null && isExported ? FileOptions.Apostrophes.remove : options.apostrophes;
+        this.apostrophes = options.apostrophes == null ? usualApostrophes(options, isExported) : options.apostrophes;
+    }
+
+    /** Null if only the user can know. A database's file may be an export that has passed through it. */
+    private static FileOptions.@Nullable Apostrophes usualApostrophes(FileOptions options, boolean isExported) {
+        if (options.isOfDatabase()) {
+            return isExported && options.header.isEmpty() ? null : FileOptions.Apostrophes.keep;
+        }
+        return isExported ? FileOptions.Apostrophes.remove : null;
     }
 
     /** Whether an empty text is a value of the type. */
@@ -81,8 +88,7 @@ final class Cells {
         if (cell == null) {
             return null;
         }
-        // An export for spreadsheets may have passed through a database.
-        boolean mayBeGuarded = apostrophes == FileOptions.Apostrophes.remove && cell.startsWith("'");
+        boolean mayBeGuarded = apostrophes != FileOptions.Apostrophes.keep && cell.startsWith("'");
         return mayBeGuarded ? toJson(column, cell) : exactly(column.type(), cell);
     }
 

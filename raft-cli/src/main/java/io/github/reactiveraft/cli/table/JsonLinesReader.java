@@ -88,7 +88,7 @@ final class JsonLinesReader implements RowReader {
 
     /** The service checks the key and the value. */
     private FileRow nestedRow(long line, List<String> names, List<JsonText> values) {
-        if (!FIELDS.containsAll(names)) {
+        if (!FIELDS.containsAll(names) || !names.contains("value")) {
             return FileRow.bad(
                     line, "", "a line needs the fields key and value, and may have expiresAt, but this has " + names);
         }
