@@ -179,7 +179,7 @@ class TableDialectsTest extends HostFixture {
                         "1,0.00000012340,12345678.9,",
                         "2,0.00000000,-98765432101,",
                         "3,1.5E+3,0.0001,",
-                        "4,0.000000000000000000012345,'1.2345E300,",
+                        "4,'1.2345E-20,'1.2345E300,",
                         "5,12.50,'1.2345678901234567E7,");
         assertThat(raft("table import sizes -", points).done()).contains("5 already there");
         assertThat(raft("table import sizes - --decimal-separator ,", commas).done())

@@ -14,8 +14,8 @@ final class SpreadsheetText {
     /** A spreadsheet keeps so many digits of a number. */
     private static final int EXACT_DIGITS = 15;
 
-    /** More places after the point are too hard to read. */
-    private static final int MOST_DECIMALS = 40;
+    /** It saves so many places after the point. */
+    private static final int MOST_DECIMALS = 20;
 
     /** It saves so many of a number that has an exponent. */
     private static final int DIGITS_WITH_EXPONENT = 3;
