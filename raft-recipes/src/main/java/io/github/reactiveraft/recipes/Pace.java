@@ -14,6 +14,11 @@ final class Pace {
     /** The narrowest usable link carries this in two seconds. */
     private static final long LEAST_BYTES = 32 * 1024;
 
+    private static final long LEAST_BYTES_NANOS = Duration.ofSeconds(2).toNanos();
+
+    /** A link may let a short burst pass faster than it carries a long one. */
+    private static final double MOST_GROWTH = 16;
+
     final Scheduler clock;
 
     private final long allowed;
@@ -31,16 +36,22 @@ final class Pace {
     Pace(Duration allowed, Scheduler clock, Sample opening) {
         this.allowed = allowed.toNanos();
         this.clock = clock;
-        this.bytes = Math.max(LEAST_BYTES, opening.delay() <= this.allowed ? 2 * opening.bytes() : 0);
+        long onAnyLink = (long) (LEAST_BYTES * Math.max(1, 2.0 * this.allowed / LEAST_BYTES_NANOS));
+        this.bytes = Math.max(onAnyLink, (long) (opening.bytes() * provenGrowth(opening)));
     }
 
     long bytes() {
         return bytes;
     }
 
+    /** How many times the sample's bytes would fit even if its whole delay had been spent on carrying them. */
+    private double provenGrowth(Sample sample) {
+        return Math.min(MOST_GROWTH, 2.0 * allowed / Math.max(1, sample.delay()));
+    }
+
     /**
-     * Adjusts the estimate to an answer's delay. It at most doubles, because a few bytes say little about many. A short
-     * delay is allowed twice over, because the way may have become longer, or others may load the cluster.
+     * Adjusts the estimate to an answer's delay. Beyond what that proves, it at most doubles. A short delay is allowed
+     * twice over, because the way may have become longer, or others may load the cluster.
      *
      * <p>If even few bytes take too long, the delay may not be theirs. Then one request goes alone, and its delay
      * becomes the base.
@@ -49,7 +60,8 @@ final class Pace {
         answered = Math.max(answered, sample.sentAt());
         fastest = wasAlone && sample.bytes() < LEAST_BYTES ? sample.delay() : Math.min(fastest, sample.delay());
         long allowedQueue = Math.max(0, allowed - fastest) + allowed;
-        double part = Math.min(2, (double) allowedQueue / Math.max(1, sample.delay() - fastest));
+        double likely = Math.min(2, (double) allowedQueue / Math.max(1, sample.delay() - fastest));
+        double part = Math.max(likely, provenGrowth(sample));
         long fitting = Math.max(LEAST_BYTES, (long) (sample.bytes() * part));
         if (part >= 1) {
             bytes = Math.max(bytes, fitting);

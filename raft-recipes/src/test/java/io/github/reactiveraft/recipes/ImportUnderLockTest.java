@@ -154,6 +154,26 @@ class ImportUnderLockTest {
                 .verifyComplete();
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {10, 30})
+    void loadThatBeginsUnderALockIsServedInTime(int timeout, RaftClusters clusters) {
+        var cluster = start(clusters);
+        var follower = cluster.followers().get(0);
+        cluster.slowLink(follower, cluster.leader(), Duration.ofMillis(280));
+        Recipes recipes = Recipes.over(follower.raft().orElseThrow(), Duration.ofSeconds(timeout), cluster.scheduler());
+        Flux<Boolean> areAnswered = Flux.interval(Duration.ofMillis(25), cluster.scheduler())
+                .take(200)
+                .flatMapSequential(tick -> fill(recipes, 1, 15_000)
+                        .hasElements()
+                        .timeout(Duration.ofMillis(500), Mono.just(false), cluster.scheduler()));
+
+        // In the first 2 s, the follower's own window opens.
+        StepVerifier.create(cluster.drive(
+                        recipes.lock("import").guard(areAnswered.skip(80).collectList())))
+                .assertNext(answers -> assertThat(answers).containsOnly(true))
+                .verifyComplete();
+    }
+
     @Test
     void callersThatGiveUpAreServedAgainAfterAFailover(RaftClusters clusters) {
         var cluster = start(clusters);
