@@ -149,10 +149,15 @@ final class EventQueues {
         running.add(entry);
     }
 
-    /** Whether the first event of every key has been tried, and no attempt from before this time still runs. */
-    synchronized boolean hasTriedAll(long nanos) {
-        return running.stream().allMatch(entry -> entry.begunAt - nanos > 0)
-                && running.stream().filter(entry -> entry.failureCount == 0).count() == workingCount();
+    /** Whether the first events of so many keys have been tried, and no attempt from before this time still runs. */
+    synchronized boolean hasTried(int keyCount, long nanos) {
+        long triedCount = failingCount
+                + running.stream().filter(entry -> entry.failureCount == 0).count();
+        return triedCount >= keyCount && running.stream().allMatch(entry -> entry.begunAt - nanos > 0);
+    }
+
+    synchronized int keyCount() {
+        return queues.size();
     }
 
     /** Returns the next event of the same key. */

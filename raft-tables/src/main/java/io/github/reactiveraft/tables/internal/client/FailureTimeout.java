@@ -29,6 +29,9 @@ final class FailureTimeout {
     /** Since the last success, with a margin. It is limited, because retries may pause for that long. */
     private long slowestFailure;
 
+    /** How many keys were waiting at the timeout; 0 before it. Later ones may come faster than attempts fail. */
+    private int keysToTry;
+
     FailureTimeout(long now) {
         progressAt = now;
     }
@@ -37,6 +40,7 @@ final class FailureTimeout {
         progressAt = now;
         isGivingUp = false;
         slowestFailure = 0;
+        keysToTry = 0;
     }
 
     /** Stops giving up until a later failure, without a new timeout. */
@@ -51,15 +55,19 @@ final class FailureTimeout {
     }
 
     /**
-     * Begins to give up if nothing has succeeded for the timeout, and every key was tried. It does not while an attempt
-     * has run for clearly longer than any of these failures took, because that may be a slow one that will succeed.
+     * Begins to give up if nothing has succeeded for the timeout, and every key that waited then was tried. It does not
+     * while an attempt has run for clearly longer than any of these failures took, because that one may still succeed.
      */
     synchronized void onFailure(long took, long now, EventQueues queues) {
         long margin = took + took / 4;
         slowestFailure = Math.max(slowestFailure, Math.min(margin, LEAST.toNanos()));
         long patience = Math.max(margin, slowestFailure);
         long longest = Math.max(LEAST.toNanos(), Math.max(2 * took, TIMES_THE_READING * reading));
-        if (!isGivingUp && now - progressAt >= longest && queues.hasTriedAll(now - patience)) {
+        if (isGivingUp || now - progressAt < longest) {
+            return;
+        }
+        keysToTry = keysToTry == 0 ? queues.keyCount() : keysToTry;
+        if (queues.hasTried(keysToTry, now - patience)) {
             isGivingUp = true;
             givesUpAt = now + patience;
             longestAttempt = patience;
