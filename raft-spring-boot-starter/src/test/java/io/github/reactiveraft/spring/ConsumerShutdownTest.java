@@ -23,7 +23,6 @@ import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.DependsOn;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.EventListener;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskExecutor;
@@ -136,21 +135,20 @@ class ConsumerShutdownTest extends ApplicationFixture {
     static class Draining {
         final CompletableFuture<Boolean> sent = new CompletableFuture<>();
 
-        @Bean(destroyMethod = "dispose")
-        Disposable mailer(ServiceClient client) {
-            return client.consume(MAILER, delivery -> Mono.just(sent.complete(true)))
-                    .subscribe();
-        }
-
+        /** Nothing shows Spring that this bean has a worker, or waits for it. */
         @Bean
-        @DependsOn("mailer")
         DisposableBean lastMail(ServiceClient client) {
-            return () -> client.submit(new Send()).then(Mono.fromFuture(sent)).block(LIMIT);
+            Disposable worker = client.consume(MAILER, delivery -> Mono.just(sent.complete(true)))
+                    .subscribe();
+            return () -> {
+                client.submit(new Send()).then(Mono.fromFuture(sent)).block(LIMIT);
+                worker.dispose();
+            };
         }
     }
 
     @Test
-    void workerGoesOnForABeanThatDependsOnIt() {
+    void workerGoesOnForABeanThatWaitsForIt() {
         var application = start(node(1, 1) + " raft.warm-up=false", Least.class, Mail.class, Draining.class);
         CompletableFuture<Boolean> sent = application.getBean(Draining.class).sent;
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.reactiveraft.tables.Delivery;
 import io.github.reactiveraft.tables.DurableConsumer;
 import io.github.reactiveraft.tables.ServiceClient;
+import io.github.reactiveraft.tables.internal.client.ConsumerWorker;
 import io.github.reactiveraft.test.RaftClusters;
 import io.github.reactiveraft.test.Seeds;
 import io.github.reactiveraft.test.sim.CodeTimes;
@@ -72,6 +73,36 @@ class WorkersChaosTest {
         }
 
         // The broken process may win a later lease, so only the orders up to the handover are certain.
+        assertThat(paid).contains(1);
+    }
+
+    /** Orders of new customers come faster than the calls time out. */
+    @Seeds(2)
+    void brokenProcessWithAGrowingBacklogGivesWay(RaftClusters clusters) {
+        RandomGenerator random = new SplittableRandom(clusters.seed());
+        Payouts site = siteOn(clusters);
+        Set<Integer> paid = new TreeSet<>();
+        site.orderFor("first");
+        site.client("broken")
+                .consume(
+                        PAYMENTS,
+                        random.nextInt(8, 17),
+                        delivery -> site.after(30_000)
+                                .then(Mono.error(new IllegalStateException("The bank does not answer"))))
+                .subscribe();
+        site.advance(1_000);
+        site.client("healthy")
+                .consume(
+                        PAYMENTS,
+                        16,
+                        delivery -> Mono.just(paid.add(delivery.event().number())))
+                .subscribe();
+
+        for (long end = site.millis() + 600_000; site.millis() < end && paid.isEmpty(); ) {
+            site.orderFor("c" + site.orderCount());
+            site.advance(random.nextInt(1_000, 2_000));
+        }
+
         assertThat(paid).contains(1);
     }
 
@@ -267,6 +298,12 @@ class WorkersChaosTest {
 
     @Tag("sweep")
     @Seeds(50)
+    void brokenProcessWithAGrowingBacklogGivesWayWithManySeeds(RaftClusters clusters) {
+        brokenProcessWithAGrowingBacklogGivesWay(clusters);
+    }
+
+    @Tag("sweep")
+    @Seeds(50)
     void brokenProcessGivesWayWithManySeeds(RaftClusters clusters) {
         brokenProcessGivesWay(clusters);
     }
@@ -336,6 +373,14 @@ class WorkersChaosTest {
         }
 
         private ServiceClient replace(ServiceClient leaving, int number) {
+            if (number % 3 == 0) {
+                // As in a shutdown of Spring, which may end before or after the pause.
+                leaving.stopWorkers(Duration.ofSeconds(5))
+                        .contextWrite(
+                                ConsumerWorker.pausingUntil(site.after(3_000).then()))
+                        .subscribe();
+                site.advance(random.nextInt(12_000));
+            }
             ServiceClient next = start(number);
             site.cluster.drive(leaving.stopWorkers(Duration.ofSeconds(20))).block();
             long stoppedAt = site.millis();

@@ -14,6 +14,7 @@ import io.github.reactiveraft.tables.DurableConsumer;
 import io.github.reactiveraft.tables.Service;
 import io.github.reactiveraft.tables.ServiceClient;
 import io.github.reactiveraft.tables.ServiceMessage;
+import io.github.reactiveraft.tables.internal.client.ConsumerWorker;
 import io.github.reactiveraft.tables.internal.json.OrderingKey;
 import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
 import io.github.reactiveraft.test.RaftCluster;
@@ -100,6 +101,32 @@ class WorkersTest {
         assertThat(begun).containsExactly(1, 2, 3);
         assertThat(paid).containsExactly(1, 2, 3);
         assertThat(site.failed()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"goes on", "stopped", "cancelled", "closed"})
+    void pausedWorkerGoesOnUnlessItWasEndedMeanwhile(String fate) {
+        site.orderFor("ann", "ann", "ann");
+        var raft = site.cluster.backgroundClient("w1");
+        ServiceClient client = ServiceClient.of(raft, site.cluster.scheduler());
+        Disposable worker =
+                client.consume(PAYMENTS, 8, delivery -> pay(delivery, 2_000)).subscribe();
+        site.advance(1_000);
+        client.stopWorkers(GRACE)
+                .contextWrite(ConsumerWorker.pausingUntil(site.after(3_000).then()))
+                .subscribe();
+        site.advance(3_000);
+        assertThat(begun).containsExactly(1);
+
+        switch (fate) {
+            case "stopped" -> client.stopWorkers(GRACE).subscribe();
+            case "cancelled" -> worker.dispose();
+            case "closed" -> raft.close().subscribe();
+            default -> {}
+        }
+        site.advance(20_000);
+
+        assertThat(begun).isEqualTo(paid).isEqualTo(fate.equals("goes on") ? List.of(1, 2, 3) : List.of(1));
     }
 
     @Test

@@ -59,7 +59,7 @@ public final class ConsumerWorker<E> implements Supplier<Mono<Void>> {
     private static final String THREAD_CAUSE = BuiltIn.Failed.WAITS
             + "The effect waits for a thread, because other calls hold all that limitBlockingThreads allows";
 
-    private static final Object UNASKED = new Object();
+    private static final Object PAUSE_END = new Object();
 
     /** The events in a first page. A claim returns as many, so this number is known to fit the cluster's limits. */
     static final int PAGE_EVENTS = 100;
@@ -78,9 +78,12 @@ public final class ConsumerWorker<E> implements Supplier<Mono<Void>> {
     /** The ids of the deliveries whose effects are running, under any of this worker's leases. */
     final Set<String> unreturned = ConcurrentHashMap.newKeySet();
 
-    final WorkerStop stop;
+    /** Replaced when the worker goes on after a pause. Nothing of the former one is running then. */
+    volatile WorkerStop stop;
 
-    private volatile boolean isToldOfClose;
+    /** Whether the worker is to end, so that it no longer goes on after a pause. Guarded by this. */
+    private boolean isEnding;
+
     private volatile String lastProblem = "";
     private volatile boolean hasToldLevel;
     private volatile boolean hasLetOthersClaim;
@@ -125,18 +128,20 @@ public final class ConsumerWorker<E> implements Supplier<Mono<Void>> {
         return Mono.create(sink -> {
             calls.runningEffects.workers.add(this);
             Disposable hook = Objects.requireNonNullElse(calls.raft.delayCloseFor(this), Disposables.disposed());
-            isToldOfClose = !hook.isDisposed();
-            stop.finished()
-                    .doOnSuccess(none -> calls.runningEffects.workers.remove(this))
-                    .then(stop.released())
-                    .subscribe(null, null, hook::dispose);
-            Mono<Void> work = stop.track(lostErrors.noticedDuring(work()));
+            Mono<Void> work = Mono.defer(
+                            () -> stop.track(lostErrors.noticedDuring(work())).then(stop.pauseOver()))
+                    .repeat(this::resume)
+                    .then()
+                    .doOnTerminate(() -> stop.finished()
+                            .doOnSuccess(none -> calls.runningEffects.workers.remove(this))
+                            .then(stop.released())
+                            .subscribe(null, null, hook::dispose));
             AtomicBoolean isCancelled = new AtomicBoolean();
             sink.onCancel(() -> {
                 isCancelled.set(true);
-                stop.onCancel();
+                lastStop().onCancel();
             });
-            work.then(stop.mayComplete())
+            work.then(Mono.defer(() -> stop.mayComplete()))
                     .doOnError(failure -> isCancelled.get(), this::report)
                     .onErrorComplete(failure -> isCancelled.get())
                     .contextWrite(Context.of(sink.contextView()).put(ConsumerWorker.class, true))
@@ -144,25 +149,44 @@ public final class ConsumerWorker<E> implements Supplier<Mono<Void>> {
         });
     }
 
+    /** Returns whether a pause is over, and nobody has ended the worker meanwhile. */
+    private synchronized boolean resume() {
+        if (isEnding || !stop.isPause()) {
+            return false;
+        }
+        LOG.warn(
+                "consumer={} goes on, because the shutdown takes long and may be waiting for its effects. Those that"
+                        + " run when it ends will be repeated, unless you call stopWorkers first",
+                consumer.name());
+        stop = new WorkerStop(calls.timers);
+        return true;
+    }
+
+    private synchronized WorkerStop lastStop() {
+        isEnding = true;
+        return stop;
+    }
+
     /**
-     * Marks a stop that a framework makes on its own. The application may still wait for running effects, or take the
-     * end of a worker for a failure. So effects and subscription go on until it cancels, or until the client closes.
+     * Turns a stop into a pause, for a framework that cannot know whether the application still needs its workers.
+     * Running effects and the subscription go on. When {@code end} completes, so does the work, unless the worker was
+     * cancelled, stopped or closed until then.
      */
-    public static Context unasked(Context stop) {
-        return stop.put(UNASKED, true);
+    public static Context pausingUntil(Mono<Void> end) {
+        return Context.of(PAUSE_END, end);
     }
 
     /**
      * Begins to stop at once. The result completes when the worker has handed over, or soon after the grace.
      *
-     * @param caller may be marked as {@link #unasked}
+     * @param caller may ask for a {@linkplain #pausingUntil pause}
      */
     public Mono<Void> stop(Duration grace, ContextView caller) {
-        if (!isToldOfClose || !caller.hasKey(UNASKED)) {
-            stop.begin(grace);
+        if (!caller.hasKey(PAUSE_END)) {
+            lastStop().begin(grace);
             return awaitHandOver();
         }
-        stop.beginUnasked();
+        stop.pauseUntil(caller.get(PAUSE_END));
         return awaitHandOver().take(grace, calls.timers);
     }
 
@@ -177,7 +201,7 @@ public final class ConsumerWorker<E> implements Supplier<Mono<Void>> {
      */
     @Override
     public Mono<Void> get() {
-        stop.onClose();
+        lastStop().onClose();
         return awaitHandOver();
     }
 

@@ -2,6 +2,7 @@ package io.github.reactiveraft.tables.internal.client;
 
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 import reactor.core.scheduler.Scheduler;
@@ -18,6 +19,9 @@ final class WorkerStop {
     private final Sinks.Empty<Void> overdue = Sinks.empty();
     private final Sinks.Empty<Void> awaited = Sinks.empty();
 
+    /** The worker is to end, and not only to pause. */
+    private final Sinks.Empty<Void> ending = Sinks.empty();
+
     /** All parts of the worker have ended. */
     private final Sinks.Empty<Void> finished = Sinks.empty();
 
@@ -26,7 +30,7 @@ final class WorkerStop {
 
     private final AtomicInteger partCount = new AtomicInteger();
     private volatile boolean isBegun;
-    private volatile boolean isUnasked;
+    private volatile @Nullable Mono<Void> pauseEnd;
     private volatile boolean mayAcknowledge = true;
 
     WorkerStop(Scheduler timers) {
@@ -37,6 +41,7 @@ final class WorkerStop {
     void begin(Duration grace) {
         isBegun = true;
         signal(begun);
+        signal(ending);
         Mono<Void> late = Mono.delay(grace.compareTo(LONGEST_GRACE) < 0 ? grace : LONGEST_GRACE, timers)
                 .doOnTerminate(() -> {
                     mayAcknowledge = false;
@@ -47,14 +52,28 @@ final class WorkerStop {
         Mono.firstWithSignal(finished.asMono(), late).onErrorComplete().subscribe(null, null, () -> signal(awaited));
     }
 
-    /** Lets no further effect begin, and cancels none; see {@link ConsumerWorker#unasked}. */
-    void beginUnasked() {
+    /** Lets no further effect begin, and cancels none; see {@link ConsumerWorker#pausingUntil}. */
+    void pauseUntil(Mono<Void> end) {
         if (!isBegun) {
-            isUnasked = true;
+            pauseEnd = end;
             isBegun = true;
             signal(begun);
             finished.asMono().subscribe(null, null, () -> signal(awaited));
         }
+    }
+
+    boolean isPause() {
+        return pauseEnd != null;
+    }
+
+    /** Completes when the worker may go on or is to end; at once unless it pauses. */
+    Mono<Void> pauseOver() {
+        return Mono.defer(() -> {
+            Mono<Void> end = pauseEnd;
+            return end == null
+                    ? Mono.empty()
+                    : Mono.firstWithSignal(ending.asMono(), finished().then(end));
+        });
     }
 
     void onCancel() {
@@ -64,7 +83,7 @@ final class WorkerStop {
 
     /** The client closes. A stop that was asked for is not changed. */
     void onClose() {
-        if (!isBegun || isUnasked) {
+        if (!isBegun || isPause()) {
             abandon();
         }
         signal(dismissed);
@@ -107,18 +126,18 @@ final class WorkerStop {
         return finished.asMono();
     }
 
-    /** Completes when the application no longer counts on the worker: at once, unless the stop was unasked. */
+    /** Completes when the application no longer counts on the worker: at once, unless the stop began as a pause. */
     Mono<Void> released() {
-        return Mono.defer(() -> isUnasked ? dismissed.asMono() : Mono.empty());
+        return Mono.defer(() -> isPause() ? dismissed.asMono() : Mono.empty());
     }
 
     /**
-     * Completes when the worker's subscriber may learn of its end. After an unasked stop that takes as long as for a
-     * worker that polls, so the subscriber's code does not run within the close.
+     * Completes when the worker's subscriber may learn of its end. After a pause that takes as long as for a worker
+     * that polls, so the subscriber's code does not run within the close.
      */
     Mono<Void> mayComplete() {
         return handedOver()
-                .then(Mono.defer(() -> isUnasked
+                .then(Mono.defer(() -> isPause()
                         ? dismissed
                                 .asMono()
                                 .then(Mono.delay(ConsumerWorker.POLL, timers))
