@@ -216,6 +216,29 @@ class VersionsCommandTest extends HostFixture {
         assertThat(raft("versions").done()).contains(NEVER + "revision 2 of its schema (group a)");
     }
 
+    @Test
+    void recordsThatWereCreatedDuringAHoldCannotBeRolledBack() {
+        deploy(records().build()::machine);
+        awaitSchemaOfRecords();
+        deploy(records().feature("new").holdUpgrade(true).build()::machine);
+
+        raft("groups create b --kind app --replicas 1").done();
+
+        assertThat(awaitVersions(NEVER)).contains(NEVER + "the creation of a group (group b)");
+    }
+
+    @Test
+    void serviceThatWasCreatedDuringAHoldCannotBeRolledBack() {
+        deploy(service().build()::machine);
+        awaitSchema();
+        deploy(service().feature("new").holdUpgrade(true).build()::machine);
+        assertThat(raft("versions").done()).doesNotContain(NEVER);
+
+        raft("groups create b --kind app --replicas 1").done();
+
+        assertThat(awaitVersions(NEVER)).contains(NEVER + "the creation of a group (group b)");
+    }
+
     private void awaitSchemaOfRecords() {
         first().group("a", records().build().machine()).read(new Greet()).block(LIMIT);
     }

@@ -11,6 +11,9 @@ public enum ApplicationSwitch {
     /** To a service's schema that has only added, so the former release still runs. The value is its revision. */
     REVOCABLE_SCHEMA("switch revocable-schema");
 
+    /** The figure of a replica that holds its upgrade: 1 if its release has more than the group's schema, else 0. */
+    public static final String HELD_BACK = "switch held-back";
+
     private final String figure;
 
     ApplicationSwitch(String figure) {

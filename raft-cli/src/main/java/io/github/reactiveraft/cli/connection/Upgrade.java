@@ -1,5 +1,6 @@
 package io.github.reactiveraft.cli.connection;
 
+import java.util.function.Predicate;
 import static io.github.reactiveraft.api.session.LibraryFeature.LATEST_LEVEL;
 import static io.github.reactiveraft.api.session.LibraryFeature.RELEASES;
 
@@ -115,16 +116,31 @@ public record Upgrade(
                 .filter(one -> one.version() > 0);
     }
 
-    /** Groups that have begun with a schema to which others of their kind have switched. They know no former one. */
+    /**
+     * Groups that have begun with a schema to which others of their kind have switched, or which is held back in those.
+     * They know no former one.
+     */
     private static Stream<Switch> lateGroups(ClusterReport report) {
-        Set<String> switchedKinds = report.groups().stream()
-                .filter(Upgrade::hasChangedSchema)
-                .map(ClusterReport.Group::kind)
-                .collect(Collectors.toSet());
+        Set<String> switchedKinds = kinds(report, Upgrade::hasChangedSchema);
+        Set<String> heldKinds = kinds(report, group -> heldBack(group) > 0);
         return report.groups().stream()
-                .filter(group -> switchedKinds.contains(group.kind()) && !hasChangedSchema(group))
+                .filter(group -> !hasChangedSchema(group))
+                .filter(group -> switchedKinds.contains(group.kind())
+                        || (heldKinds.contains(group.kind()) && heldBack(group) == 0))
                 .filter(group -> group.replicas().stream().anyMatch(ClusterReport.Replica::current))
                 .map(group -> new Switch(group.name(), ApplicationSwitch.FINAL_SCHEMA, 1));
+    }
+
+    private static Set<String> kinds(ClusterReport report, Predicate<ClusterReport.Group> isMeant) {
+        return report.groups().stream()
+                .filter(isMeant)
+                .map(ClusterReport.Group::kind)
+                .collect(Collectors.toSet());
+    }
+
+    /** Negative if the replica that has reported does not hold its upgrade. */
+    private static long heldBack(ClusterReport.Group group) {
+        return group.figures().getOrDefault(ApplicationSwitch.HELD_BACK, -1L);
     }
 
     private static boolean hasChangedSchema(ClusterReport.Group group) {

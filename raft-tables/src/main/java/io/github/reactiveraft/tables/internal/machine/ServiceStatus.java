@@ -141,6 +141,7 @@ record ServiceStatus(ServiceState state, int version, Supplier<String> whyComman
         }
         if (state.definition().isHeld()) {
             figures.put("holds-upgrade", 1L);
+            figures.put(ApplicationSwitch.HELD_BACK, state.binding().isAhead() ? 1L : 0L);
         }
         return figures;
     }
