@@ -20,6 +20,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.RootBeanDefinition;
@@ -33,6 +35,8 @@ import org.springframework.core.env.Environment;
  * if it needs a client for that, or else the recipes. Hosts run all services, the state machine and the recipes.
  */
 final class StateMachineBeanFinder {
+
+    private static final Logger LOG = LoggerFactory.getLogger(StateMachineBeanFinder.class);
 
     private final ConfigurableListableBeanFactory beans;
     /** The only such bean; on hosts, the only one beside the services. */
@@ -178,6 +182,13 @@ final class StateMachineBeanFinder {
                 name != null || namedService.isEmpty(),
                 "A node needs the handlers of the service '" + namedService + "', but there is no Service bean",
                 "Declare a Service bean, or set raft.seeds instead of raft.node");
+        List<String> unused = name == null ? namesOf(beans, RecordMachine.class) : List.of();
+        if (!unused.isEmpty()) {
+            LOG.warn(
+                    "This node runs the recipes, and not the RecordMachine {}. To run that, inject a RecordClient"
+                            + " into a bean, and use a directory in which the recipes have not run",
+                    unused);
+        }
         if (codecs() instanceof StateMachine<?, ?, ?> machine) {
             return machine;
         }

@@ -21,10 +21,13 @@ import java.net.http.HttpResponse;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -205,12 +208,14 @@ class RecordMachineWebTest extends ApplicationFixture {
     }
 
     @Test
-    void beanWhoseClientNobodyNeedsLeavesTheNodeToTheRecipes() {
+    @ExtendWith(OutputCaptureExtension.class)
+    void beanWhoseClientNobodyNeedsLeavesTheNodeToTheRecipes(CapturedOutput log) {
         var application = start(node(1, 1), Definition.class, OptionalClient.class);
 
         assertThat(application.getBean(Recipes.class).counter("all").add(1).block(LIMIT))
                 .isEqualTo(1);
         assertThat(application.getBean(OptionalClient.class).stock).isNull();
+        assertThat(log).contains("runs the recipes, and not the RecordMachine");
     }
 
     @ParameterizedTest

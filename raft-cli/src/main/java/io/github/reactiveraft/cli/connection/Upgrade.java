@@ -1,6 +1,5 @@
 package io.github.reactiveraft.cli.connection;
 
-import java.util.function.Predicate;
 import static io.github.reactiveraft.api.session.LibraryFeature.LATEST_LEVEL;
 import static io.github.reactiveraft.api.session.LibraryFeature.RELEASES;
 
@@ -16,6 +15,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
