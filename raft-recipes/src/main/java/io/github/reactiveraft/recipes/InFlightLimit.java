@@ -38,7 +38,7 @@ final class InFlightLimit {
     private @Nullable Pace pace;
 
     /** How the latest request fared that went out of turn. A new pace begins from there. */
-    private Pace.Sample latestUrgent = new Pace.Sample(0, 0, 0);
+    private Pace.Sample latestUrgent = new Pace.Sample(0, 0, 0, 0);
 
     private boolean isNarrow;
     private boolean isSending;
@@ -121,6 +121,7 @@ final class InFlightLimit {
         long sentAt = clock.now(TimeUnit.NANOSECONDS);
         return () -> new Pace.Sample(
                 Math.min(underWay, endedBytes - endedBefore + ownBytes),
+                ownBytes,
                 sentAt,
                 clock.now(TimeUnit.NANOSECONDS) - sentAt);
     }

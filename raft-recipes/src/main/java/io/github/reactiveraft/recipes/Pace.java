@@ -14,44 +14,44 @@ final class Pace {
     /** The narrowest usable link carries this in two seconds. */
     private static final long LEAST_BYTES = 32 * 1024;
 
-    private static final long LEAST_BYTES_NANOS = Duration.ofSeconds(2).toNanos();
-
     /** A link may let a short burst pass faster than it carries a long one. */
-    private static final double MOST_GROWTH = 16;
+    private static final double MOST_HEADROOM = 16;
+
+    /** A delay may vary by so much, or by a quarter, without a queue. */
+    private static final long NOISE = Duration.ofMillis(10).toNanos();
 
     final Scheduler clock;
 
     private final long allowed;
+    private final long openingDelay;
     private long bytes;
     private long fastest = Long.MAX_VALUE;
+
+    /** What may be under way because the present load meets no queue. It ends with that load. */
+    private long headroom;
 
     // When the latest request was sent that got an answer, and the latest whose caller has cancelled.
     private long answered = Long.MIN_VALUE;
     private long cancelled = Long.MIN_VALUE;
 
     /** A request has waited for so many bytes, including its own. */
-    record Sample(long bytes, long sentAt, long delay) {}
+    record Sample(long bytes, long ownBytes, long sentAt, long delay) {}
 
     /** @param opening of the request that has opened the session, so that a load which has done no harm goes on */
     Pace(Duration allowed, Scheduler clock, Sample opening) {
         this.allowed = allowed.toNanos();
         this.clock = clock;
-        long onAnyLink = (long) (LEAST_BYTES * Math.max(1, 2.0 * this.allowed / LEAST_BYTES_NANOS));
-        this.bytes = Math.max(onAnyLink, (long) (opening.bytes() * provenGrowth(opening)));
+        this.openingDelay = opening.delay();
+        this.bytes = Math.max(LEAST_BYTES, opening.delay() <= this.allowed ? 2 * opening.bytes() : 0);
     }
 
     long bytes() {
-        return bytes;
-    }
-
-    /** How many times the sample's bytes would fit even if its whole delay had been spent on carrying them. */
-    private double provenGrowth(Sample sample) {
-        return Math.min(MOST_GROWTH, 2.0 * allowed / Math.max(1, sample.delay()));
+        return Math.max(bytes, headroom);
     }
 
     /**
-     * Adjusts the estimate to an answer's delay. Beyond what that proves, it at most doubles. A short delay is allowed
-     * twice over, because the way may have become longer, or others may load the cluster.
+     * Adjusts the estimate to an answer's delay. It at most doubles, so that several clients notice each other's load.
+     * A short delay is allowed twice over, because the way may have become longer, or others may load the cluster.
      *
      * <p>If even few bytes take too long, the delay may not be theirs. Then one request goes alone, and its delay
      * becomes the base.
@@ -60,14 +60,26 @@ final class Pace {
         answered = Math.max(answered, sample.sentAt());
         fastest = wasAlone && sample.bytes() < LEAST_BYTES ? sample.delay() : Math.min(fastest, sample.delay());
         long allowedQueue = Math.max(0, allowed - fastest) + allowed;
-        double likely = Math.min(2, (double) allowedQueue / Math.max(1, sample.delay() - fastest));
-        double part = Math.max(likely, provenGrowth(sample));
+        double part = Math.min(2, (double) allowedQueue / Math.max(1, sample.delay() - fastest));
         long fitting = Math.max(LEAST_BYTES, (long) (sample.bytes() * part));
         if (part >= 1) {
             bytes = Math.max(bytes, fitting);
+            adjustHeadroom(sample);
         } else {
             bytes = sample.bytes() < 2 * LEAST_BYTES && !wasAlone ? 0 : fitting;
+            headroom = 0;
         }
+    }
+
+    /**
+     * Doubling alone would keep callers waiting for several round trips on a wide link. So a request that has met no
+     * queue makes room for as many bytes as would fit if its whole delay had been spent on carrying it.
+     */
+    private void adjustHeadroom(Sample sample) {
+        double factor = Math.min(MOST_HEADROOM, 2.0 * allowed / Math.max(1, sample.delay()));
+        long base = Math.min(fastest, openingDelay);
+        long proven = sample.delay() - base <= Math.max(NOISE, base / 4) ? sample.ownBytes() : 0;
+        headroom = (long) Math.min(headroom + proven * factor, sample.bytes() * factor);
     }
 
     void onCancel(Sample sample) {
@@ -78,6 +90,8 @@ final class Pace {
     void onRenewal(Sample sample) {
         if (cancelled > answered) {
             onAnswer(sample, false);
+        } else {
+            adjustHeadroom(sample);
         }
     }
 }

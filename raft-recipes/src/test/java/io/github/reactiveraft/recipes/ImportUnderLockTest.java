@@ -59,6 +59,38 @@ class ImportUnderLockTest {
         assertThat(cluster.elapsed().minus(begin)).isLessThan(Duration.ofSeconds(3L * count * bytes / perSecond / 2));
     }
 
+    @ParameterizedTest
+    @CsvSource({"4, 10, 250000", "4, 30, 60000"})
+    void importersThatShareALinkKeepTheirLocks(int count, int timeout, int perSecond, RaftClusters clusters) {
+        var cluster = start(clusters);
+        narrow(cluster, perSecond);
+        var leader = cluster.leader().raft().orElseThrow();
+
+        StepVerifier.create(cluster.drive(Flux.range(0, count)
+                        .flatMap(job -> {
+                            Recipes own = Recipes.over(leader, Duration.ofSeconds(timeout), cluster.scheduler());
+                            return own.lock("import " + job).guard(fill(own, 60, 10_000));
+                        })
+                        .count()))
+                .expectNext(60L * count)
+                .verifyComplete();
+    }
+
+    @Test
+    void loadFromBeforeTheLinksNarrowedLeavesNoHeadroom(RaftClusters clusters) {
+        var cluster = start(clusters);
+        Recipes recipes =
+                Recipes.over(cluster.leader().raft().orElseThrow(), Duration.ofSeconds(10), cluster.scheduler());
+        Mono<Long> work = fill(recipes, 1, 120_000)
+                .then(Mono.fromRunnable(() -> narrow(cluster, 150_000)))
+                .then(Mono.delay(Duration.ofSeconds(5), cluster.scheduler()))
+                .then(fill(recipes, 300, 10_000).count());
+
+        StepVerifier.create(cluster.drive(recipes.lock("import").guard(work)))
+                .expectNext(300L)
+                .verifyComplete();
+    }
+
     @Test
     void renewalPassesWhatAFollowerHasAdmittedAlready(RaftClusters clusters) {
         var cluster = start(clusters);
