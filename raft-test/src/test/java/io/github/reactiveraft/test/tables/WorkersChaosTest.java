@@ -82,6 +82,7 @@ class WorkersChaosTest {
         RandomGenerator random = new SplittableRandom(clusters.seed());
         Payouts site = siteOn(clusters);
         Set<Integer> paid = new TreeSet<>();
+        int pauseMillis = random.nextInt(100, 1_000);
         site.orderFor("first");
         site.client("broken")
                 .consume(
@@ -98,12 +99,41 @@ class WorkersChaosTest {
                         delivery -> Mono.just(paid.add(delivery.event().number())))
                 .subscribe();
 
-        for (long end = site.millis() + 600_000; site.millis() < end && paid.isEmpty(); ) {
+        for (long end = site.millis() + 240_000; site.millis() < end && paid.isEmpty(); ) {
             site.orderFor("c" + site.orderCount());
-            site.advance(random.nextInt(1_000, 2_000));
+            site.advance(random.nextInt(pauseMillis, 2 * pauseMillis));
         }
 
         assertThat(paid).contains(1);
+    }
+
+    /** The calls of many customers time out in every process. */
+    @Seeds(2)
+    void healthyKeyBehindFailingOnesIsTried(RaftClusters clusters) {
+        RandomGenerator random = new SplittableRandom(clusters.seed());
+        Payouts site = siteOn(clusters);
+        Set<Integer> paid = new TreeSet<>();
+        int failingCount = random.nextInt(120, 400);
+        boolean areThereFirst = random.nextBoolean();
+        Runnable orders = () -> IntStream.rangeClosed(0, failingCount).forEach(n -> site.orderFor("c" + n));
+        if (areThereFirst) {
+            orders.run();
+        }
+        site.client("only")
+                .consume(
+                        PAYMENTS,
+                        16,
+                        delivery -> delivery.event().number() > failingCount
+                                ? Mono.just(paid.add(delivery.event().number()))
+                                : site.after(10_000).then(Mono.error(new IllegalStateException("No answer"))))
+                .subscribe();
+        if (!areThereFirst) {
+            orders.run();
+        }
+
+        site.advance(100_000 + 1_000 * failingCount);
+
+        assertThat(paid).hasSize(1);
     }
 
     /** Most calls fail soon, and a few only after half a minute. Many customers wait, so some call always runs. */
@@ -300,6 +330,12 @@ class WorkersChaosTest {
     @Seeds(50)
     void brokenProcessWithAGrowingBacklogGivesWayWithManySeeds(RaftClusters clusters) {
         brokenProcessWithAGrowingBacklogGivesWay(clusters);
+    }
+
+    @Tag("sweep")
+    @Seeds(50)
+    void healthyKeyBehindFailingOnesIsTriedWithManySeeds(RaftClusters clusters) {
+        healthyKeyBehindFailingOnesIsTried(clusters);
     }
 
     @Tag("sweep")

@@ -113,7 +113,7 @@ class WorkersTest {
                 client.consume(PAYMENTS, 8, delivery -> pay(delivery, 2_000)).subscribe();
         site.advance(1_000);
         client.stopWorkers(GRACE)
-                .contextWrite(ConsumerWorker.pausingUntil(site.after(3_000).then()))
+                .contextWrite(ConsumerWorker.pausingUntil(site.after(4_000).then()))
                 .subscribe();
         site.advance(3_000);
         assertThat(begun).containsExactly(1);
@@ -127,6 +127,27 @@ class WorkersTest {
         site.advance(20_000);
 
         assertThat(begun).isEqualTo(paid).isEqualTo(fate.equals("goes on") ? List.of(1, 2, 3) : List.of(1));
+    }
+
+    @Test
+    void slowEffectDoesNotProlongAPause() {
+        site.orderFor("ann", "ann");
+        ServiceClient client =
+                work("w1", delivery -> pay(delivery, delivery.event().number() == 1 ? 30_000 : 0));
+        site.advance(1_000);
+        client.stopWorkers(Duration.ofSeconds(5))
+                .contextWrite(ConsumerWorker.pausingUntil(site.after(8_000).then()))
+                .subscribe();
+        site.orderFor("bob");
+
+        site.advance(7_000);
+        assertThat(begun).containsExactly(1);
+        site.advance(2_000);
+        assertThat(paid).containsExactly(3);
+        site.advance(25_000);
+
+        assertThat(begun).containsExactly(1, 3, 2);
+        assertThat(paid).containsExactly(3, 1, 2);
     }
 
     @Test

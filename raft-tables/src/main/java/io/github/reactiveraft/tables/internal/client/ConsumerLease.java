@@ -90,7 +90,7 @@ final class ConsumerLease {
     Mono<Void> during(Mono<Void> work, Function<Boolean, Mono<?>> acknowledge) {
         return Mono.usingWhen(
                 Mono.just(this),
-                held -> Mono.firstWithSignal(worker.stop.begun(), lapse(), stuck(), work),
+                held -> Mono.firstWithSignal(worker.stop.begun(), paused(), lapse(), stuck(), work),
                 held -> Mono.deferContextual(context -> {
                     worker.stop
                             .track(end(acknowledge))
@@ -98,6 +98,20 @@ final class ConsumerLease {
                             .subscribe(null, left::tryEmitError, this::leave);
                     return left.asMono();
                 }));
+    }
+
+    /** Completes when the worker pauses and no effect runs. */
+    private Mono<Void> paused() {
+        return Mono.defer(() -> worker.pausing.begun())
+                .then(Mono.fromSupplier(() -> {
+                    running().forEach(EffectAttempt::withdrawUnlessBegun);
+                    return running().isEmpty();
+                }))
+                .filter(isIdle -> isIdle)
+                .switchIfEmpty(Mono.delay(Calls.PAUSE, timers).then(Mono.empty()))
+                .repeat()
+                .next()
+                .then();
     }
 
     /**
@@ -203,6 +217,7 @@ final class ConsumerLease {
                 && !isHeldBack
                 && !isDraining
                 && !worker.stop.isBegun()
+                && !worker.pausing.isBegun()
                 && isYoungerThan(GRACE)
                 && !worker.unreturned.contains(attempt.context.id())
                 && inherited.stream().noneMatch(attempt::excludes);

@@ -78,12 +78,12 @@ public final class ConsumerWorker<E> implements Supplier<Mono<Void>> {
     /** The ids of the deliveries whose effects are running, under any of this worker's leases. */
     final Set<String> unreturned = ConcurrentHashMap.newKeySet();
 
-    /** Replaced when the worker goes on after a pause. Nothing of the former one is running then. */
-    volatile WorkerStop stop;
+    final WorkerStop stop;
 
-    /** Whether the worker is to end, so that it no longer goes on after a pause. Guarded by this. */
-    private boolean isEnding;
+    /** The present pause, or the next one. */
+    volatile WorkerPause pausing = new WorkerPause();
 
+    private volatile boolean hasPaused;
     private volatile String lastProblem = "";
     private volatile boolean hasToldLevel;
     private volatile boolean hasLetOthersClaim;
@@ -128,20 +128,19 @@ public final class ConsumerWorker<E> implements Supplier<Mono<Void>> {
         return Mono.create(sink -> {
             calls.runningEffects.workers.add(this);
             Disposable hook = Objects.requireNonNullElse(calls.raft.delayCloseFor(this), Disposables.disposed());
-            Mono<Void> work = Mono.defer(
-                            () -> stop.track(lostErrors.noticedDuring(work())).then(stop.pauseOver()))
-                    .repeat(this::resume)
-                    .then()
-                    .doOnTerminate(() -> stop.finished()
-                            .doOnSuccess(none -> calls.runningEffects.workers.remove(this))
-                            .then(stop.released())
-                            .subscribe(null, null, hook::dispose));
+            stop.finished()
+                    .doOnSuccess(none -> calls.runningEffects.workers.remove(this))
+                    .subscribe(null, null, hook::dispose);
+            Mono<Void> work = stop.track(lostErrors.noticedDuring(work()));
             AtomicBoolean isCancelled = new AtomicBoolean();
             sink.onCancel(() -> {
                 isCancelled.set(true);
-                lastStop().onCancel();
+                stop.abandon();
             });
-            work.then(Mono.defer(() -> stop.mayComplete()))
+            // A framework that has paused the worker is shutting down, and the subscriber must not run within that.
+            work.then(stop.handedOver())
+                    .then(Mono.defer(
+                            () -> hasPaused ? Mono.delay(POLL, calls.timers).then() : Mono.empty()))
                     .doOnError(failure -> isCancelled.get(), this::report)
                     .onErrorComplete(failure -> isCancelled.get())
                     .contextWrite(Context.of(sink.contextView()).put(ConsumerWorker.class, true))
@@ -149,28 +148,9 @@ public final class ConsumerWorker<E> implements Supplier<Mono<Void>> {
         });
     }
 
-    /** Returns whether a pause is over, and nobody has ended the worker meanwhile. */
-    private synchronized boolean resume() {
-        if (isEnding || !stop.isPause()) {
-            return false;
-        }
-        LOG.warn(
-                "consumer={} goes on, because the shutdown takes long and may be waiting for its effects. Those that"
-                        + " run when it ends will be repeated, unless you call stopWorkers first",
-                consumer.name());
-        stop = new WorkerStop(calls.timers);
-        return true;
-    }
-
-    private synchronized WorkerStop lastStop() {
-        isEnding = true;
-        return stop;
-    }
-
     /**
-     * Turns a stop into a pause, for a framework that cannot know whether the application still needs its workers.
-     * Running effects and the subscription go on. When {@code end} completes, so does the work, unless the worker was
-     * cancelled, stopped or closed until then.
+     * Turns a stop into a pause, for a framework that cannot know whether the application still needs its workers. The
+     * worker goes on when {@code end} completes, unless it was cancelled, stopped or closed until then.
      */
     public static Context pausingUntil(Mono<Void> end) {
         return Context.of(PAUSE_END, end);
@@ -183,11 +163,26 @@ public final class ConsumerWorker<E> implements Supplier<Mono<Void>> {
      */
     public Mono<Void> stop(Duration grace, ContextView caller) {
         if (!caller.hasKey(PAUSE_END)) {
-            lastStop().begin(grace);
+            stop.begin(grace);
             return awaitHandOver();
         }
-        stop.pauseUntil(caller.get(PAUSE_END));
-        return awaitHandOver().take(grace, calls.timers);
+        WorkerPause pause = pausing;
+        hasPaused = true;
+        pause.begin();
+        caller.<Mono<Void>>get(PAUSE_END).subscribe(null, null, () -> resume(pause));
+        return unlessOwnEffect(Mono.firstWithSignal(pause.idle(), stop.finished()))
+                .take(grace, calls.timers);
+    }
+
+    private void resume(WorkerPause pause) {
+        if (pause.equals(pausing) && !stop.isBegun()) {
+            LOG.warn(
+                    "consumer={} goes on, because the shutdown takes long and may be waiting for its effects. They"
+                            + " may find their beans closed, or be repeated. To prevent that, call stopWorkers first",
+                    consumer.name());
+            pausing = new WorkerPause();
+        }
+        pause.end();
     }
 
     /** Whether this worker uses the same node or client as the given calls, through whichever {@code ServiceClient}. */
@@ -201,7 +196,7 @@ public final class ConsumerWorker<E> implements Supplier<Mono<Void>> {
      */
     @Override
     public Mono<Void> get() {
-        lastStop().onClose();
+        stop.onClose();
         return awaitHandOver();
     }
 
@@ -213,7 +208,11 @@ public final class ConsumerWorker<E> implements Supplier<Mono<Void>> {
 
     /** Completes when a stopping worker has handed over or run out of time; at once if the worker is not stopping. */
     Mono<Void> awaitHandOver() {
-        return Mono.deferContextual(caller -> isOwnEffect(caller) ? Mono.empty() : stop.handedOver());
+        return unlessOwnEffect(stop.handedOver());
+    }
+
+    private Mono<Void> unlessOwnEffect(Mono<Void> wait) {
+        return Mono.deferContextual(caller -> isOwnEffect(caller) ? Mono.empty() : wait);
     }
 
     private Mono<Void> work() {
@@ -224,7 +223,9 @@ public final class ConsumerWorker<E> implements Supplier<Mono<Void>> {
                         : backlog.leased() && toSucceed() == null
                                 ? pause(POLL).then(Mono.empty())
                                 : letOthersClaimFirst(backlog));
-        return Mono.firstWithSignal(stop.begun().then(Mono.empty()), claimable)
+        Mono<BuiltIn.Backlog> unlessPaused = Mono.defer(() -> pausing.sitOut())
+                .then(Mono.defer(() -> Mono.firstWithSignal(pausing.begun().then(Mono.empty()), claimable)));
+        return Mono.firstWithSignal(stop.begun().then(Mono.empty()), unlessPaused)
                 .flatMap(this::claim)
                 .onErrorResume(
                         ConsumerWorker::mayPass,
@@ -260,10 +261,12 @@ public final class ConsumerWorker<E> implements Supplier<Mono<Void>> {
         LOG.atLevel(isNews ? Level.WARN : Level.DEBUG).log("consumer={} will try again: {}", consumer.name(), text);
     }
 
-    /** Waits for the duration, or until the worker begins to stop. */
+    /** Waits for the duration, or until the worker begins to stop or to pause. */
     Mono<Void> pause(Duration duration) {
         return Mono.firstWithSignal(
-                stop.begun(), Mono.delay(duration, calls.timers).then());
+                stop.begun(),
+                Mono.defer(() -> pausing.begun()),
+                Mono.delay(duration, calls.timers).then());
     }
 
     /** Submits a command that takes, renews or releases the lease, apart from the client's other commands. */
@@ -305,8 +308,7 @@ public final class ConsumerWorker<E> implements Supplier<Mono<Void>> {
                         lease.inheritFrom(former);
                     }
                     latest = lease;
-                    return new ParallelDeliveries<>(this, lease, parallelism, backlog.canPassWindow())
-                            .run(batch.events());
+                    return new ParallelDeliveries<>(this, lease, parallelism, backlog).run(batch.events());
                 })
                 .onErrorMap(InvalidValueException.class, Calls::unreadable);
     }

@@ -149,15 +149,13 @@ final class EventQueues {
         running.add(entry);
     }
 
-    /** Whether the first events of so many keys have been tried, and no attempt from before this time still runs. */
-    synchronized boolean hasTried(int keyCount, long nanos) {
-        long triedCount = failingCount
-                + running.stream().filter(entry -> entry.failureCount == 0).count();
-        return triedCount >= keyCount && running.stream().allMatch(entry -> entry.begunAt - nanos > 0);
+    /** Whether the first event of every key has been tried. */
+    synchronized boolean hasTriedAll() {
+        return running.stream().filter(entry -> entry.failureCount == 0).count() == workingCount();
     }
 
-    synchronized int keyCount() {
-        return queues.size();
+    synchronized boolean runsAttemptFromBefore(long nanos) {
+        return running.stream().anyMatch(entry -> entry.begunAt - nanos <= 0);
     }
 
     /** Returns the next event of the same key. */

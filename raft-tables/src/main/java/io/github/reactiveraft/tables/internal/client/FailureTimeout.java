@@ -29,8 +29,8 @@ final class FailureTimeout {
     /** Since the last success, with a margin. It is limited, because retries may pause for that long. */
     private long slowestFailure;
 
-    /** How many keys were waiting at the timeout; 0 before it. Later ones may come faster than attempts fail. */
-    private int keysToTry;
+    /** Whether an event has failed, since the last success, that came after those which waited at the claim. */
+    private boolean isPastBacklog;
 
     FailureTimeout(long now) {
         progressAt = now;
@@ -40,7 +40,15 @@ final class FailureTimeout {
         progressAt = now;
         isGivingUp = false;
         slowestFailure = 0;
-        keysToTry = 0;
+        isPastBacklog = false;
+    }
+
+    /**
+     * Events begin in their order, so all that waited at the claim have been tried. Later ones may come faster than
+     * attempts fail, and are left to the next lease, which again tries all that wait at its claim.
+     */
+    synchronized void onFailureOfLaterEvent() {
+        isPastBacklog = true;
     }
 
     /** Stops giving up until a later failure, without a new timeout. */
@@ -51,23 +59,24 @@ final class FailureTimeout {
     /** The worker has read a page of the backlog, and has not reached its end. */
     synchronized void onReading(long since, long now) {
         reading = Math.min(reading + now - since, LONGEST.toNanos() / TIMES_THE_READING);
-        onSuccess(now);
+        if (!isPastBacklog) {
+            onSuccess(now);
+        }
     }
 
     /**
-     * Begins to give up if nothing has succeeded for the timeout, and every key that waited then was tried. It does not
-     * while an attempt has run for clearly longer than any of these failures took, because that one may still succeed.
+     * Begins to give up if nothing has succeeded for the timeout, and the backlog was tried. It does not while an
+     * attempt has run for clearly longer than any of these failures took, because that one may still succeed.
      */
     synchronized void onFailure(long took, long now, EventQueues queues) {
         long margin = took + took / 4;
         slowestFailure = Math.max(slowestFailure, Math.min(margin, LEAST.toNanos()));
         long patience = Math.max(margin, slowestFailure);
         long longest = Math.max(LEAST.toNanos(), Math.max(2 * took, TIMES_THE_READING * reading));
-        if (isGivingUp || now - progressAt < longest) {
-            return;
-        }
-        keysToTry = keysToTry == 0 ? queues.keyCount() : keysToTry;
-        if (queues.hasTried(keysToTry, now - patience)) {
+        if (!isGivingUp
+                && now - progressAt >= longest
+                && (isPastBacklog || queues.hasTriedAll())
+                && !queues.runsAttemptFromBefore(now - patience)) {
             isGivingUp = true;
             givesUpAt = now + patience;
             longestAttempt = patience;

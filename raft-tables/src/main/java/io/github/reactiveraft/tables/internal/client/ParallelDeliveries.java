@@ -56,6 +56,7 @@ final class ParallelDeliveries<E> {
     // Only the third stream uses these.
     private long lastNumber;
     private long settledAt;
+    private long backlogLeft;
     private boolean mayHaveMore = true;
     private int pageEvents = ConsumerWorker.PAGE_EVENTS;
 
@@ -65,17 +66,21 @@ final class ParallelDeliveries<E> {
     /** A lower bound for the number of the oldest unfinished event. */
     private volatile long oldest;
 
+    /** The number of the last event taken of those that waited at the claim. */
+    private volatile long backlogEnd;
+
     ParallelDeliveries(
             ConsumerWorker<E> worker,
             ConsumerLease lease,
             ConsumerWorker.Parallelism<E> parallelism,
-            boolean canPassWindow) {
+            BuiltIn.Backlog backlog) {
         this.worker = worker;
         this.timers = worker.calls.timers;
         this.lease = lease;
         this.parallelism = parallelism;
         this.orderingKeys = OrderingKeys.of(worker, parallelism.orderingKey());
-        this.passesWindow = canPassWindow && parallelism.orderingKey() == null;
+        this.backlogLeft = Math.max(1, backlog.waiting());
+        this.passesWindow = backlog.canPassWindow() && parallelism.orderingKey() == null;
         this.queues = new EventQueues(passesWindow, Tuning.of(timers));
         this.fetcher = new EventFetcher(worker, lease, passesWindow);
         this.settledAt = timers.now(TimeUnit.NANOSECONDS);
@@ -159,6 +164,9 @@ final class ParallelDeliveries<E> {
     private Mono<Entry> pauseAfter(Throwable failure, Entry entry) {
         int count = queues.failed(entry);
         long now = timers.now(TimeUnit.NANOSECONDS);
+        if (entry.event.number() > backlogEnd) {
+            failureTimeout.onFailureOfLaterEvent();
+        }
         failureTimeout.onFailure(now - entry.begunAt, now, queues);
         long millis = Math.min(BuiltIn.LEASE.toMillis(), Calls.PAUSE.toMillis() << Math.min(count - 1, Byte.SIZE));
         boolean isReported = now - entry.firstBegunAt >= REPORT_AFTER.toNanos()
@@ -264,6 +272,7 @@ final class ParallelDeliveries<E> {
                 return worker.tell(lease, event, "It has no ordering key: " + thrown);
             }
             lastNumber = event.number();
+            backlogEnd = backlogLeft-- > 0 ? lastNumber : backlogEnd;
             first.ifPresent(this::begin);
         }
         return Mono.empty();

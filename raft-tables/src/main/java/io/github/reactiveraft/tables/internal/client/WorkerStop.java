@@ -2,7 +2,6 @@ package io.github.reactiveraft.tables.internal.client;
 
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 import reactor.core.scheduler.Scheduler;
@@ -19,18 +18,11 @@ final class WorkerStop {
     private final Sinks.Empty<Void> overdue = Sinks.empty();
     private final Sinks.Empty<Void> awaited = Sinks.empty();
 
-    /** The worker is to end, and not only to pause. */
-    private final Sinks.Empty<Void> ending = Sinks.empty();
-
     /** All parts of the worker have ended. */
     private final Sinks.Empty<Void> finished = Sinks.empty();
 
-    /** The subscriber has cancelled, or the client closes. */
-    private final Sinks.Empty<Void> dismissed = Sinks.empty();
-
     private final AtomicInteger partCount = new AtomicInteger();
     private volatile boolean isBegun;
-    private volatile @Nullable Mono<Void> pauseEnd;
     private volatile boolean mayAcknowledge = true;
 
     WorkerStop(Scheduler timers) {
@@ -41,7 +33,6 @@ final class WorkerStop {
     void begin(Duration grace) {
         isBegun = true;
         signal(begun);
-        signal(ending);
         Mono<Void> late = Mono.delay(grace.compareTo(LONGEST_GRACE) < 0 ? grace : LONGEST_GRACE, timers)
                 .doOnTerminate(() -> {
                     mayAcknowledge = false;
@@ -52,48 +43,18 @@ final class WorkerStop {
         Mono.firstWithSignal(finished.asMono(), late).onErrorComplete().subscribe(null, null, () -> signal(awaited));
     }
 
-    /** Lets no further effect begin, and cancels none; see {@link ConsumerWorker#pausingUntil}. */
-    void pauseUntil(Mono<Void> end) {
-        if (!isBegun) {
-            pauseEnd = end;
-            isBegun = true;
-            signal(begun);
-            finished.asMono().subscribe(null, null, () -> signal(awaited));
-        }
-    }
-
-    boolean isPause() {
-        return pauseEnd != null;
-    }
-
-    /** Completes when the worker may go on or is to end; at once unless it pauses. */
-    Mono<Void> pauseOver() {
-        return Mono.defer(() -> {
-            Mono<Void> end = pauseEnd;
-            return end == null
-                    ? Mono.empty()
-                    : Mono.firstWithSignal(ending.asMono(), finished().then(end));
-        });
-    }
-
-    void onCancel() {
-        abandon();
-        signal(dismissed);
-    }
-
     /** The client closes. A stop that was asked for is not changed. */
     void onClose() {
-        if (!isBegun || isPause()) {
+        if (!isBegun) {
             abandon();
         }
-        signal(dismissed);
     }
 
     /**
      * Stops, and counts no further effect as done: the application may close what effects use, and errors may then be
      * caught and pass for success.
      */
-    private void abandon() {
+    void abandon() {
         mayAcknowledge = false;
         begin(ConsumerLease.GRACE);
     }
@@ -126,25 +87,6 @@ final class WorkerStop {
         return finished.asMono();
     }
 
-    /** Completes when the application no longer counts on the worker: at once, unless the stop began as a pause. */
-    Mono<Void> released() {
-        return Mono.defer(() -> isPause() ? dismissed.asMono() : Mono.empty());
-    }
-
-    /**
-     * Completes when the worker's subscriber may learn of its end. After a pause that takes as long as for a worker
-     * that polls, so the subscriber's code does not run within the close.
-     */
-    Mono<Void> mayComplete() {
-        return handedOver()
-                .then(Mono.defer(() -> isPause()
-                        ? dismissed
-                                .asMono()
-                                .then(Mono.delay(ConsumerWorker.POLL, timers))
-                                .then()
-                        : Mono.empty()));
-    }
-
     /** Keeps the worker from counting as finished until this part has ended. Subscribe to the result exactly once. */
     Mono<Void> track(Mono<Void> part) {
         partCount.incrementAndGet();
@@ -155,7 +97,7 @@ final class WorkerStop {
         });
     }
 
-    private static void signal(Sinks.Empty<Void> sink) {
+    static void signal(Sinks.Empty<Void> sink) {
         // The result is ignored, because the emission fails only if the sink is complete already.
         var unused = sink.tryEmitEmpty();
     }
