@@ -15,7 +15,10 @@ final class Pace {
     private static final long LEAST_BYTES = 32 * 1024;
 
     /** A link may let a short burst pass faster than it carries a long one. */
-    private static final double MOST_HEADROOM = 16;
+    private static final double MOST_FACTOR = 16;
+
+    /** For each second that is allowed. Other clients may have headroom too, or the link may just have narrowed. */
+    private static final double MOST_HEADROOM = 200_000;
 
     /** A delay may vary by so much, or by a quarter, without a queue. */
     private static final long NOISE = Duration.ofMillis(10).toNanos();
@@ -27,7 +30,7 @@ final class Pace {
     private long bytes;
     private long fastest = Long.MAX_VALUE;
 
-    /** What may be under way because the present load meets no queue. It ends with that load. */
+    /** What may be under way because the present load meets no queue. Each answer and renewal revises it. */
     private long headroom;
 
     // When the latest request was sent that got an answer, and the latest whose caller has cancelled.
@@ -76,10 +79,11 @@ final class Pace {
      * queue makes room for as many bytes as would fit if its whole delay had been spent on carrying it.
      */
     private void adjustHeadroom(Sample sample) {
-        double factor = Math.min(MOST_HEADROOM, 2.0 * allowed / Math.max(1, sample.delay()));
+        double factor = Math.min(MOST_FACTOR, 2.0 * allowed / Math.max(1, sample.delay()));
         long base = Math.min(fastest, openingDelay);
         long proven = sample.delay() - base <= Math.max(NOISE, base / 4) ? sample.ownBytes() : 0;
-        headroom = (long) Math.min(headroom + proven * factor, sample.bytes() * factor);
+        double most = MOST_HEADROOM * allowed / 1e9;
+        headroom = (long) Math.min(most, Math.min(headroom + proven * factor, sample.bytes() * factor));
     }
 
     void onCancel(Sample sample) {

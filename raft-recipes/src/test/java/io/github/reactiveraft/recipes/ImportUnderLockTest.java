@@ -77,13 +77,12 @@ class ImportUnderLockTest {
     }
 
     @Test
-    void loadFromBeforeTheLinksNarrowedLeavesNoHeadroom(RaftClusters clusters) {
+    void importKeepsItsLockJustAfterTheLinksHaveNarrowed(RaftClusters clusters) {
         var cluster = start(clusters);
         Recipes recipes =
                 Recipes.over(cluster.leader().raft().orElseThrow(), Duration.ofSeconds(10), cluster.scheduler());
         Mono<Long> work = fill(recipes, 1, 120_000)
                 .then(Mono.fromRunnable(() -> narrow(cluster, 150_000)))
-                .then(Mono.delay(Duration.ofSeconds(5), cluster.scheduler()))
                 .then(fill(recipes, 300, 10_000).count());
 
         StepVerifier.create(cluster.drive(recipes.lock("import").guard(work)))
