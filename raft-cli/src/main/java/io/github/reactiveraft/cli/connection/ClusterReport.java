@@ -10,6 +10,7 @@ import io.github.reactiveraft.api.host.HostStatus;
 import io.github.reactiveraft.api.host.Placement;
 import io.github.reactiveraft.api.host.internal.ClusterProblems;
 import io.github.reactiveraft.api.host.internal.ReportCollection;
+import io.github.reactiveraft.api.session.ApplicationSwitch;
 import io.github.reactiveraft.api.session.MemberReport;
 import io.github.reactiveraft.api.session.Problem;
 import io.github.reactiveraft.api.session.ProblemCode;
@@ -18,7 +19,6 @@ import io.github.reactiveraft.api.session.SharedSchedulers;
 import io.github.reactiveraft.cli.report.TextTable;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -209,8 +209,13 @@ public record ClusterReport(
                 .max(Comparator.comparing(MemberReport.Replica::isCurrent)
                         .thenComparing(one -> one.role() == Role.LEADER)
                         .thenComparingLong(MemberReport.Replica::lastApplied))
-                .map(MemberReport.Replica::figures)
-                .orElse(Collections.emptySortedMap());
+                .map(one -> new TreeMap<>(one.figures()))
+                .orElseGet(TreeMap::new);
+        // During a deploy, only the replicas of the new release have this figure.
+        told.values().stream()
+                .filter(MemberReport.Replica::isCurrent)
+                .flatMap(one -> Stream.ofNullable(one.figures().get(ApplicationSwitch.HELD_BACK)))
+                .forEach(held -> figures.merge(ApplicationSwitch.HELD_BACK, held, Math::max));
         return new Group(
                 name,
                 kind,
