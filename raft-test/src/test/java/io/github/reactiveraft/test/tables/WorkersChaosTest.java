@@ -107,6 +107,31 @@ class WorkersChaosTest {
         assertThat(paid).contains(1);
     }
 
+    /** One provider is down, and its orders come faster than they time out. The worker pays the others. */
+    @Seeds(2)
+    void workerThatPaysSomeOrdersKeepsItsLease(RaftClusters clusters) {
+        RandomGenerator random = new SplittableRandom(clusters.seed());
+        Payouts site = siteOn(clusters);
+        Set<Integer> paid = new TreeSet<>();
+        site.orderFor("down", "healthy");
+        site.client("only")
+                .consume(
+                        PAYMENTS,
+                        16,
+                        delivery -> delivery.event().customer().orElseThrow().equals("healthy")
+                                ? Mono.just(paid.add(delivery.event().number()))
+                                : site.after(30_000).then(Mono.error(new IllegalStateException("No answer"))))
+                .subscribe();
+
+        for (int count = 1; count <= 500; count++) {
+            site.orderFor(count % 100 == 0 ? "healthy" : "down " + count);
+            site.advance(random.nextInt(1_400, 1_600));
+        }
+        site.advance(400_000);
+
+        assertThat(paid).hasSize(6);
+    }
+
     /** The calls of many customers time out in every process. */
     @Seeds(2)
     void healthyKeyBehindFailingOnesIsTried(RaftClusters clusters) {
@@ -336,6 +361,12 @@ class WorkersChaosTest {
     @Seeds(50)
     void healthyKeyBehindFailingOnesIsTriedWithManySeeds(RaftClusters clusters) {
         healthyKeyBehindFailingOnesIsTried(clusters);
+    }
+
+    @Tag("sweep")
+    @Seeds(20)
+    void workerThatPaysSomeOrdersKeepsItsLeaseWithManySeeds(RaftClusters clusters) {
+        workerThatPaysSomeOrdersKeepsItsLease(clusters);
     }
 
     @Tag("sweep")

@@ -32,15 +32,28 @@ final class FailureTimeout {
     /** Whether an event has failed, since the last success, that came after those which waited at the claim. */
     private boolean isPastBacklog;
 
+    /** From when later events may be left untried. A success shows that the worker was healthy, so it puts that off. */
+    private long mayLeaveEventsAt;
+
     FailureTimeout(long now) {
         progressAt = now;
+        mayLeaveEventsAt = now;
     }
 
     synchronized void onSuccess(long now) {
+        isPastBacklog = false;
+        mayLeaveEventsAt = now + LONGEST.toNanos();
+        restart(now);
+    }
+
+    private void restart(long now) {
         progressAt = now;
         isGivingUp = false;
         slowestFailure = 0;
-        isPastBacklog = false;
+    }
+
+    private boolean mayLeaveEvents(long now) {
+        return isPastBacklog && now - mayLeaveEventsAt >= 0;
     }
 
     /**
@@ -59,8 +72,8 @@ final class FailureTimeout {
     /** The worker has read a page of the backlog, and has not reached its end. */
     synchronized void onReading(long since, long now) {
         reading = Math.min(reading + now - since, LONGEST.toNanos() / TIMES_THE_READING);
-        if (!isPastBacklog) {
-            onSuccess(now);
+        if (!mayLeaveEvents(now)) {
+            restart(now);
         }
     }
 
@@ -75,7 +88,7 @@ final class FailureTimeout {
         long longest = Math.max(LEAST.toNanos(), Math.max(2 * took, TIMES_THE_READING * reading));
         if (!isGivingUp
                 && now - progressAt >= longest
-                && (isPastBacklog || queues.hasTriedAll())
+                && (mayLeaveEvents(now) || queues.hasTriedAll())
                 && !queues.runsAttemptFromBefore(now - patience)) {
             isGivingUp = true;
             givesUpAt = now + patience;
