@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 public final class ReplayCheck {
 
     /** Short, because a host reports only the first 600 chars of a replica's failure. */
-    private static final String ADVICE = "Most likely this release changes what a logged command does, or digest()."
+    private static final String ADVICE = "This release probably changes what a logged command does, or digest()."
             + " Its files are kept. Start the release that ran here last, wherever this one is new."
             + " Use a feature or command version."
             + " To roll back a member, start it when the others are ready with this release. If too few can confirm it,"
