@@ -1,8 +1,10 @@
 package io.github.reactiveraft.tables.internal.client;
 
+import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
 import reactor.core.Exceptions;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
@@ -30,11 +32,21 @@ final class LostErrors {
         return Mono.using(
                 () -> {
                     String key = "raft-consumer-" + System.identityHashCode(this);
-                    Schedulers.onHandleError(key, (thread, error) -> onError(error));
+                    Schedulers.onHandleError(key, hookOf(new WeakReference<>(this)));
                     return key;
                 },
                 key -> work,
                 Schedulers::resetOnHandleError);
+    }
+
+    /** The hook is global. It must not keep a worker whose timers are gone, such as that of a closed simulation. */
+    private static BiConsumer<Thread, Throwable> hookOf(WeakReference<LostErrors> reference) {
+        return (thread, error) -> {
+            LostErrors owner = reference.get();
+            if (owner != null) {
+                owner.onError(error);
+            }
+        };
     }
 
     private void onError(Throwable error) {
