@@ -13,6 +13,7 @@ import reactor.core.publisher.Mono;
 record DeprecatedAdminCalls(RaftClient<?, ?, ?> client) implements RaftAdmin {
 
     /** What a deprecated call goes to if the client does not implement it. This class would only call it again. */
+    @SuppressWarnings("ReferenceEquality")
     static RaftAdmin target(RaftClient<?, ?, ?> client) {
         RaftAdmin admin = client.admin();
         return admin instanceof DeprecatedAdminCalls calls && calls.client == client ? new RaftAdmin() {} : admin;

@@ -31,6 +31,7 @@ final class BootThreeIndicator implements FactoryBean<Object> {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality")
     public Object getObject() {
         Mono<HealthChecks.Report> check = checks.get();
         return Proxy.newProxyInstance(

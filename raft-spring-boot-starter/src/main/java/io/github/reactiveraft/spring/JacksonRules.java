@@ -3,6 +3,7 @@ package io.github.reactiveraft.spring;
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -88,7 +89,7 @@ final class JacksonRules {
                 .entrySet()
                 .removeIf(one -> ignored.contains(one.getKey())
                         || ignored.contains(one.getValue().name()));
-        return properties;
+        return Collections.unmodifiableMap(properties);
     }
 
     /** Whether one value stands for a whole record, as with {@code @JsonValue}. */

@@ -7,6 +7,7 @@ import io.github.reactiveraft.transport.rsocket.internal.TextFiles;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -73,7 +74,7 @@ final class RequestBodies {
         while (in.nextToken() != JsonToken.END_ARRAY) {
             requests.add(web.read(type, in));
         }
-        return requests;
+        return Collections.unmodifiableList(requests);
     }
 
     static final class ForServlets extends AbstractHttpMessageConverter<Object> {

@@ -98,6 +98,7 @@ final class WatchShutdown {
         }
 
         @Override
+        @SuppressWarnings("ReferenceEquality")
         public @Nullable Object invoke(Object proxy, Method method, @Nullable Object[] arguments) throws Throwable {
             if (method.getName().equals("equals")) {
                 return proxy == arguments[0];

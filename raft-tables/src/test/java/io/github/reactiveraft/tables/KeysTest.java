@@ -107,7 +107,7 @@ class KeysTest {
     void recordsSortByTheirFieldsInOrder() {
         check(
                 Pair.class,
-                Comparator.comparing(Pair::text).thenComparing(Pair::number),
+                Comparator.comparing(Pair::text).thenComparingLong(Pair::number),
                 () -> new Pair(text(), number()));
     }
 

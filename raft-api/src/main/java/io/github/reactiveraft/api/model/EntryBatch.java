@@ -236,6 +236,7 @@ public final class EntryBatch {
     }
 
     /** The memberships in this batch's entries of type {@link EntryType#MEMBERSHIP}, by index. */
+    @SuppressWarnings("MixedMutabilityReturnType") // The usual, empty result allocates nothing.
     public SortedMap<Long, Membership> memberships() {
         if (!hasMembership()) {
             return Collections.emptySortedMap();
@@ -255,6 +256,7 @@ public final class EntryBatch {
     }
 
     /** The cluster identities that entries of this batch assign, by index. */
+    @SuppressWarnings("MixedMutabilityReturnType") // The usual, empty result allocates nothing.
     public SortedMap<Long, ClusterIdentity> clusterIdentities() {
         if (!hasMembership()) {
             return Collections.emptySortedMap();

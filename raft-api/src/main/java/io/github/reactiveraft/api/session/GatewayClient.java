@@ -259,10 +259,6 @@ public final class GatewayClient<C, Q, R> implements RaftClient<C, Q, R> {
         return new RaftException.Closed("This client is closed: make another one");
     }
 
-    /**
-     * Requests under way fail with {@link RaftException.Closed}, or {@link RaftException.OutcomeUnknown} for a command
-     * that was sent.
-     */
     /** For the client of hosts that closes this one. */
     @SuppressWarnings("exports")
     public CloseHooks closeHooks() {
@@ -274,6 +270,10 @@ public final class GatewayClient<C, Q, R> implements RaftClient<C, Q, R> {
         return closeHooks.add(lastStep);
     }
 
+    /**
+     * Requests under way fail with {@link RaftException.Closed}, or {@link RaftException.OutcomeUnknown} for a command
+     * that was sent.
+     */
     @Override
     public Mono<Void> close() {
         return UserCodeGuard.around(close);

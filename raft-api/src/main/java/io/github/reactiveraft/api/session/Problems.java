@@ -97,7 +97,7 @@ public final class Problems {
      * @param reason gets the problem that decides it, or else the first one, if there is any
      */
     public static Health health(List<Problem> sorted, Function<Optional<Problem>, String> reason) {
-        Comparator<Problem> leastReady = Comparator.comparing(one -> WORST_FIRST.indexOf(one.readiness()));
+        Comparator<Problem> leastReady = Comparator.comparingInt(one -> WORST_FIRST.indexOf(one.readiness()));
         return new Health(
                 sorted.stream().min(leastReady).map(Problem::readiness).orElse(Readiness.READY),
                 sorted.stream().allMatch(Problem::isLive),

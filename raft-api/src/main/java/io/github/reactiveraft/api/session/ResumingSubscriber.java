@@ -47,6 +47,7 @@ abstract class ResumingSubscriber<T, R> extends AtomicReference<@Nullable Subscr
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality")
     public final void onSubscribe(Subscription subscription) {
         Subscription before = get();
         if (before == Operators.cancelledSubscription() || !compareAndSet(before, subscription)) {
@@ -76,6 +77,7 @@ abstract class ResumingSubscriber<T, R> extends AtomicReference<@Nullable Subscr
     }
 
     /** Ends the subscription; only the first call runs the callback. */
+    @SuppressWarnings("ReferenceEquality")
     private @Nullable Subscription end() {
         Subscription last = getAndSet(Operators.cancelledSubscription());
         if (last != Operators.cancelledSubscription()) {
@@ -112,6 +114,7 @@ abstract class ResumingSubscriber<T, R> extends AtomicReference<@Nullable Subscr
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality")
     public final void onError(Throwable failure) {
         if (isDone) {
             Operators.onErrorDropped(failure, actual.currentContext());

@@ -152,7 +152,7 @@ public final class UserCodeGuard<T> extends AtomicReference<@Nullable Subscripti
     }
 
     @Override
-    @SuppressWarnings("rawtypes") // As in Scannable.
+    @SuppressWarnings({"rawtypes", "ReferenceEquality"}) // As in Scannable.
     public @Nullable Object scanUnsafe(Attr key) {
         return key == Attr.ACTUAL ? actual : null;
     }
@@ -176,6 +176,7 @@ public final class UserCodeGuard<T> extends AtomicReference<@Nullable Subscripti
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality")
     public void onNext(T value) {
         if (get() == Operators.cancelledSubscription()) {
             Operators.onDiscard(value, actual.currentContext());
@@ -192,6 +193,7 @@ public final class UserCodeGuard<T> extends AtomicReference<@Nullable Subscripti
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality")
     public void onComplete() {
         if (end() != Operators.cancelledSubscription()) {
             SignalTurn turn = beginTurn(false);
@@ -206,6 +208,7 @@ public final class UserCodeGuard<T> extends AtomicReference<@Nullable Subscripti
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality")
     public void onError(Throwable failure) {
         if (end() == Operators.cancelledSubscription()) {
             dropped(failure);
@@ -253,6 +256,7 @@ public final class UserCodeGuard<T> extends AtomicReference<@Nullable Subscripti
         return getAndSet(Operators.cancelledSubscription());
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private void stop(Throwable thrown) {
         Subscription source = end();
         if (source == Operators.cancelledSubscription()) {

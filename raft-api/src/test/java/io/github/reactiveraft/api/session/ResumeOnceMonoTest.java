@@ -48,6 +48,7 @@ class ResumeOnceMonoTest {
     }
 
     @Test
+    @SuppressWarnings("ReferenceEquality")
     void secondFailureIsFinal() {
         StepVerifier.create(guarded(Mono.error(new IllegalStateException("first")), Mono.error(broken)))
                 .verifyErrorMatches(failure -> failure == broken);
@@ -56,6 +57,7 @@ class ResumeOnceMonoTest {
     }
 
     @Test
+    @SuppressWarnings("ReferenceEquality")
     void exceptionOfTheResumeFunctionIsTheFailure() {
         Mono<Integer> guarded = new ResumeOnceMono<>(
                 Mono.error(new IllegalStateException("first")),

@@ -156,7 +156,7 @@ record CsvColumns(Map<Column, Integer> positions, List<Integer> unnamed) {
     String nameOf(String path, List<String> header) {
         return positions.entrySet().stream()
                 .filter(entry -> path.startsWith(entry.getKey().path()))
-                .max(Comparator.comparing(entry -> entry.getKey().path().length()))
+                .max(Comparator.comparingInt(entry -> entry.getKey().path().length()))
                 .map(entry -> header.get(entry.getValue()).strip()
                         + path.substring(entry.getKey().path().length()))
                 .orElse(path);

@@ -37,7 +37,7 @@ final class SpreadsheetCells implements CellWriter {
         this.csv = CsvWriter.builder()
                 .fieldSeparator(separator)
                 .quoteStrategy(new QuoteStrategy() {
-                    /** A text with any usual separator is quoted, or a spreadsheet might find a formula in it. */
+                    // A text with any usual separator is quoted, or a spreadsheet might find a formula in it.
                     @Override
                     public boolean quoteValue(int line, int field, String value) {
                         return value.indexOf(',') >= 0 || value.indexOf(';') >= 0 || value.indexOf('\t') >= 0;

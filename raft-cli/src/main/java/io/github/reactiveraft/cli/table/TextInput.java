@@ -79,7 +79,7 @@ final class TextInput implements Closeable {
                 return count;
             }
 
-            /** The stream of a named pipe fails if it is asked this. */
+            // The stream of a named pipe fails if it is asked this.
             @Override
             public int available() {
                 return 0;

@@ -11,6 +11,7 @@ import io.github.reactiveraft.core.storage.LostMajority;
 import io.github.reactiveraft.core.storage.StorageInspection;
 import io.github.reactiveraft.core.storage.StorageVerdict;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -150,7 +151,7 @@ record RecoveryReport(
                                         : "Then start " + joining + " with empty directories.")
                                 + " Until it starts, you can undo this: delete the file 'recovery' in its directory."
                         : "Nothing was changed. To go on from " + best + " alone, add --accept-data-loss.");
-        return lines;
+        return Collections.unmodifiableList(lines);
     }
 
     private List<String> damage() {

@@ -84,6 +84,7 @@ final class EntryContext<R> implements ApplyContext<R> {
         emitted.add(change);
     }
 
+    @SuppressWarnings("MixedMutabilityReturnType") // The usual, empty result allocates nothing.
     List<Change<R>> changes() {
         if (emitted.isEmpty()) {
             return List.of();

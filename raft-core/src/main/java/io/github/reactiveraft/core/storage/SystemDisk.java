@@ -85,7 +85,7 @@ public final class SystemDisk implements Disk {
             throw unreadable.getCause();
         }
         Collections.sort(names);
-        return names;
+        return Collections.unmodifiableList(names);
     }
 
     /** Fails if the attributes cannot be read: otherwise the file would seem to be missing. */

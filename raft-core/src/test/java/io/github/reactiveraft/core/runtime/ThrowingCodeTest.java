@@ -190,7 +190,7 @@ class ThrowingCodeTest extends NodeFixture {
         assertThat(heard)
                 .as("told what they threw, and nothing else but that there is no answer")
                 .hasSize(4 * all.size())
-                .allMatch(failure -> failure == thrown || failure instanceof Rejected);
+                .allMatch(failure -> failure.equals(thrown) || failure instanceof Rejected);
     }
 
     /** A function behind an operator. */

@@ -27,6 +27,7 @@ final class CommandReplay<C, Q, R> {
     }
 
     /** Whether there is one machine for all, and not a new one each time. */
+    @SuppressWarnings("ReferenceEquality")
     boolean isShared() {
         StateMachine<C, Q, R> one = machines.get();
         StateMachine<C, Q, R> other = machines.get();

@@ -41,6 +41,7 @@ final class DeepComparison {
 
     /** Null if there is no difference. */
     @Nullable
+    @SuppressWarnings("ReferenceEquality")
     Difference compare(String path, @Nullable Object left, @Nullable Object right) {
         if (left == right || ignored.contains(path)) {
             return null;

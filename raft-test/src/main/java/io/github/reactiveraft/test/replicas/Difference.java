@@ -1,5 +1,6 @@
 package io.github.reactiveraft.test.replicas;
 
+import java.util.Collections;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -36,7 +37,7 @@ public record Difference(String path, String left, String right, boolean isOrder
         while (paths.size() < MOST_PATHS) {
             Optional<Difference> next = between(left, right, paths);
             if (next.isEmpty()) {
-                return paths;
+                return Collections.unmodifiableSet(paths);
             } else if (!paths.add(next.get().path())) {
                 break;
             }

@@ -50,6 +50,7 @@ public final class TemporaryStores implements AutoCloseable {
     }
 
     /** Opens a store, and closes it first if it is open. */
+    @SuppressWarnings("ReferenceEquality")
     public void open(FileStateMachine<?, ?, ?> store, Path directory) {
         try {
             if (open.removeIf(other -> other == store)) {

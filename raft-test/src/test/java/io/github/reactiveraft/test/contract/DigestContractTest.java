@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 class DigestContractTest {
 
     @Test
+    @SuppressWarnings("JUnitMethodInvoked") // The contract is what is tested.
     void digestOfTheStateIsGood() {
         Digested contract = new Digested(machine -> machine.sum() * 31);
 

@@ -26,7 +26,7 @@ import reactor.core.publisher.Mono;
 /** The contract finds the mistakes that only a state machine with files can make. */
 class FileContractTest {
 
-    private interface SumContract extends StateMachineContract<Long, String, Long> {
+    interface SumContract extends StateMachineContract<Long, String, Long> {
         @Override
         default Stream<Long> commands(RandomGenerator random) {
             return random.longs(12, 1, 10).boxed();

@@ -194,7 +194,7 @@ class ReplicasDifferTest {
             public Publisher<ByteBuffer> snapshot() {
                 LinkedHashMap<String, Integer> shuffled = new LinkedHashMap<>();
                 counts.keySet().stream()
-                        .sorted(java.util.Comparator.comparing(item -> Math.random()))
+                        .sorted(java.util.Comparator.comparingDouble(item -> Math.random()))
                         .forEach(item -> shuffled.put(item, counts.get(item)));
                 Stock copy = new Stock();
                 copy.counts = shuffled;

@@ -188,7 +188,7 @@ class SortedSetTest {
 
     @Test
     void plainCopyOfASortedSetIgnoresItsComparator() {
-        SortedSet<String> names = new TreeSet<>(Comparator.comparing(String::length));
+        SortedSet<String> names = new TreeSet<>(Comparator.comparingInt(String::length));
         names.add("bb");
 
         assertThat(List.copyOf(Immutables.with(names, "cc"))).containsExactly("bb", "cc");

@@ -91,6 +91,7 @@ public final class LeakCheck implements BeforeAllCallback, AfterAllCallback {
     }
 
     /** Collects garbage until a new unreachable object is found, so everything that leaked before has been, too. */
+    @SuppressWarnings("ReferenceEquality")
     private static void collect() {
         ReferenceQueue<Object> queue = new ReferenceQueue<>();
         WeakReference<Object> canary = new WeakReference<>(new Object(), queue);

@@ -44,7 +44,7 @@ final class BrokenConnections {
             cutFrom.computeIfAbsent(problem.member(), first -> new HashSet<>()).add(reporter);
             cutFrom.computeIfAbsent(reporter, first -> new HashSet<>()).add(problem.member());
         });
-        Comparator<NodeId> blame = Comparator.comparing(
+        Comparator<NodeId> blame = Comparator.comparingInt(
                         (NodeId end) -> cutFrom.getOrDefault(end, Set.of()).size())
                 .thenComparing(unready::contains)
                 .thenComparing(Comparator.naturalOrder());

@@ -43,6 +43,7 @@ public final class Freezer {
     }
 
     /** @param step from the enclosing value to this one, for the path in errors */
+    @SuppressWarnings("ReferenceEquality")
     private Object freeze(JsonType type, @Nullable Object value, @Nullable Object previous, String step, int depth) {
         try {
             if (value == null) {
@@ -89,6 +90,7 @@ public final class Freezer {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private Object record(RecordType type, Object value, @Nullable Object previous, int depth) {
         @Nullable Object[] parts = new Object[type.fields().size()];
         boolean isFrozen = true;

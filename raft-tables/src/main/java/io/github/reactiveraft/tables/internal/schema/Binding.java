@@ -5,6 +5,7 @@ import io.github.reactiveraft.tables.internal.json.KeyLayout;
 import io.github.reactiveraft.tables.internal.json.Scope;
 import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -140,7 +141,7 @@ public final class Binding {
                 .filter(name -> schema.revision() > 0 && !schema.has("feature " + name))
                 .forEach(name -> conflicts.add("the data or the log is from before the feature " + name
                         + " (run a release that still has its code, until 'raft service' shows nothing pending)"));
-        return conflicts;
+        return Collections.unmodifiableList(conflicts);
     }
 
     /** Advice on how to drop an element that only a release which is not in force needs; else an empty text. */

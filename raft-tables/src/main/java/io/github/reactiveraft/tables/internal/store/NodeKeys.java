@@ -76,6 +76,7 @@ final class NodeKeys<K> {
     }
 
     /** A copy with this key at a position. Even an equal key is replaced, as it could keep an old row in memory. */
+    @SuppressWarnings("ReferenceEquality")
     NodeKeys<K> replaced(int position, K key) {
         if (keys[position] == key) {
             return this;

@@ -83,17 +83,17 @@ class SafetyChecksTest {
 
     @Test
     void healthyCommitPasses() {
-        assertThatCode(() -> {
-                    append(N1, Role.LEADER);
-                    append(N2, Role.FOLLOWER);
-                    checks.onDurable(N1, write(null, 0, FIRST));
-                    checks.onDurable(N2, write(null, 0, FIRST));
-                    checks.onStep(N1, List.of(), view(N1, Role.LEADER, ONE_ENTRY, 1, 1));
-                    checks.onStep(N2, List.of(), view(N2, Role.FOLLOWER, ONE_ENTRY, 1, 1));
-                    checks.onApplied(
-                            N2, new EntryId(1, 1), checks.committed().at(1).payload());
-                })
-                .doesNotThrowAnyException();
+        assertThatCode(this::commitOneEntry).doesNotThrowAnyException();
+    }
+
+    private void commitOneEntry() {
+        append(N1, Role.LEADER);
+        append(N2, Role.FOLLOWER);
+        checks.onDurable(N1, write(null, 0, FIRST));
+        checks.onDurable(N2, write(null, 0, FIRST));
+        checks.onStep(N1, List.of(), view(N1, Role.LEADER, ONE_ENTRY, 1, 1));
+        checks.onStep(N2, List.of(), view(N2, Role.FOLLOWER, ONE_ENTRY, 1, 1));
+        checks.onApplied(N2, new EntryId(1, 1), checks.committed().at(1).payload());
     }
 
     @Test
@@ -180,7 +180,7 @@ class SafetyChecksTest {
 
     @Test
     void commitIndexThatFallsIsSeenUntilTheNodeStartsAgain() {
-        healthyCommitPasses();
+        commitOneEntry();
         checks.onRecovered(
                 N2, new Recovered(Incarnation.of(1), state(1, N1), List.of(new TermRun(1, 1)), 1, 0, VOTERS));
         checks.onStep(N2, List.of(), view(N2, Role.FOLLOWER, ONE_ENTRY, 1, 0));

@@ -114,7 +114,7 @@ public final class ChaosRun {
                         .forEach(from -> cluster.machines()
                                 .forEach(to -> cluster.network()
                                         .link(from.id(), to.id())
-                                        .latency(from == to ? Duration.ZERO : oneWay, Duration.ofMillis(1)))));
+                                        .latency(from.equals(to) ? Duration.ZERO : oneWay, Duration.ofMillis(1)))));
         if (plan.has(Fault.CORRUPT_FRAME)) {
             cluster.network().codec(new RSocketCodec());
         }

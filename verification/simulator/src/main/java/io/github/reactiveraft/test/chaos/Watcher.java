@@ -103,6 +103,7 @@ final class Watcher {
     }
 
     /** Nobody tells a client of a process that it was killed. */
+    @SuppressWarnings("ReferenceEquality")
     private boolean isAlive() {
         return watched != null && cluster.node(member).orElse(null) == watched && !isLost(member) && !isOutside(member);
     }

@@ -26,6 +26,7 @@ final class NumberFormats {
         return BigDecimal.valueOf(number).setScale(3, RoundingMode.HALF_UP).doubleValue();
     }
 
+    @SuppressWarnings("AnnotateFormatMethod") // The annotations of Error Prone are no dependency.
     static String format(String pattern, Object... values) {
         return String.format(Locale.ROOT, pattern, values);
     }

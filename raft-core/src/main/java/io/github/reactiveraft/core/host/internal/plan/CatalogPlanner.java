@@ -111,7 +111,10 @@ public final class CatalogPlanner {
                 .map(CatalogHost::zone)
                 .distinct()
                 .count();
-        while (zoneCount >= MIN_ZONES) {
+        if (zoneCount < MIN_ZONES) {
+            return;
+        }
+        while (true) {
             Optional<CatalogHost> crowded = voters.stream()
                     .filter(voter -> !voter.zone().isEmpty()
                             && inZoneOf(voter, voters) > 1

@@ -214,7 +214,7 @@ record IdentityProblem(ProblemCode code, List<NodeId> members, String sentence, 
                 .filter(received -> received.handshake().isBound())
                 .max(Comparator.comparing((Received received) ->
                                 received.handshake().receiver().isMember())
-                        .thenComparing(
+                        .thenComparingLong(
                                 received -> received.handshake().receiver().asOf()));
         if (bound.isPresent()) {
             return outside(view, bound.get(), readmitsEmptyMembers);

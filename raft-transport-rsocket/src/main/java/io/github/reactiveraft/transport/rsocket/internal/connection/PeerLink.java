@@ -69,7 +69,7 @@ public final class PeerLink {
     }
 
     /** Idle → connecting → open → idle, or backing off after a failure, and in the end closed. */
-    private sealed interface State {}
+    sealed interface State {}
 
     private record Idle(int failures) implements State {}
 

@@ -108,6 +108,7 @@ final class AcceptedConnections {
      * Closes clients that wait to be admitted, then those that have been idle for longest, but not the newest
      * connection.
      */
+    @SuppressWarnings("ReferenceEquality")
     private void closeIdlest(Channel newest, int count, String why) {
         if (isFull.compareAndSet(false, true)) {
             LOG.warn("Disconnecting idle clients, logged once: {}", why);

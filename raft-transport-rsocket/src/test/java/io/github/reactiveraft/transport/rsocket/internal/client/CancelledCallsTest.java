@@ -63,6 +63,7 @@ class CancelledCallsTest {
         }
 
         @Override
+        @SuppressWarnings("ReferenceEquality")
         public void onNext(Object value) {
             if (value instanceof Payload payload && payload != EmptyPayload.INSTANCE && !isOfSetup(payload)) {
                 passingPayloads.add(operator);
