@@ -47,6 +47,7 @@
     </scm>
 
     <properties>
+        <!-- Programs that run on Java 17 must keep running with every later release. -->
         <maven.compiler.release>17</maven.compiler.release>
         <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
@@ -64,11 +65,12 @@
 
         <!-- For tests and examples. -->
         <archunit.version>1.5.1</archunit.version>
-        <h2.version>2.5.252</h2.version>
+        <h2.version>2.6.260</h2.version>
         <assertj.version>3.27.7</assertj.version>
-        <blockhound.version>1.0.18.RELEASE</blockhound.version>
+        <blockhound.version>1.0.19.RELEASE</blockhound.version>
+        <blockhound-junit.version>1.0.18.RELEASE</blockhound-junit.version>
         <hdrhistogram.version>2.2.2</hdrhistogram.version>
-        <fastcsv.version>4.4.0</fastcsv.version>
+        <fastcsv.version>4.4.1</fastcsv.version>
         <jackson.version>3.3.1</jackson.version>
         <java-diff-utils.version>4.18</java-diff-utils.version>
         <jmh.version>1.37</jmh.version>
@@ -77,12 +79,13 @@
         <picocli.version>4.7.7</picocli.version>
         <selenium.version>4.55.0</selenium.version>
         <spring.version>7.1.1</spring.version>
+        <!-- With 3.55, some statements succeed that fail now, so an existing log would replay to another state. -->
         <sqlite.version>3.54.1.0</sqlite.version>
 
         <!-- For the checks of the build. -->
-        <!-- The last version that runs on Java 17. -->
-        <errorprone.version>2.42.0</errorprone.version>
+        <errorprone.version>2.54.0</errorprone.version>
         <nullaway.version>0.14.4</nullaway.version>
+        <!-- The oldest Maven with which a user's project is tested. -->
         <oldest.maven.version>3.8.7</oldest.maven.version>
         <palantir-java-format.version>2.103.0</palantir-java-format.version>
 
@@ -309,7 +312,7 @@
             <dependency>
                 <groupId>io.projectreactor.tools</groupId>
                 <artifactId>blockhound-junit-platform</artifactId>
-                <version>${blockhound.version}</version>
+                <version>${blockhound-junit.version}</version>
             </dependency>
         </dependencies>
     </dependencyManagement>
@@ -440,7 +443,7 @@
                 <plugin>
                     <groupId>org.codehaus.mojo</groupId>
                     <artifactId>flatten-maven-plugin</artifactId>
-                    <version>1.8.0</version>
+                    <version>1.10.2</version>
                 </plugin>
             </plugins>
         </pluginManagement>
@@ -449,7 +452,7 @@
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-enforcer-plugin</artifactId>
-                <version>3.7.0</version>
+                <version>3.8.0</version>
                 <executions>
                     <execution>
                         <id>build-rules</id>
@@ -463,7 +466,7 @@
                                     <version>[17,)</version>
                                 </requireJavaVersion>
                                 <requireMavenVersion>
-                                    <version>[${oldest.maven.version},)</version>
+                                    <version>[3.10,)</version>
                                 </requireMavenVersion>
                                 <banDuplicatePomDependencyVersions/>
                                 <dependencyConvergence/>
@@ -483,7 +486,7 @@
             <plugin>
                 <groupId>com.diffplug.spotless</groupId>
                 <artifactId>spotless-maven-plugin</artifactId>
-                <version>3.11.0</version>
+                <version>3.12.0</version>
                 <configuration>
                     <java>
                         <palantirJavaFormat>
@@ -570,7 +573,7 @@
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-surefire-plugin</artifactId>
-                <version>3.6.1</version>
+                <version>3.7.0</version>
                 <configuration>
                     <argLine>-Xms768m -Xmx${test.heap} -XX:+UseSerialGC ${test.jvm.arguments}</argLine>
                     <forkCount>${test.forks}</forkCount>
@@ -652,7 +655,7 @@
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-source-plugin</artifactId>
-                <version>3.4.0</version>
+                <version>3.5.0</version>
                 <executions>
                     <execution>
                         <id>sources</id>
@@ -892,6 +895,16 @@
             <modules>
                 <module>verification/benchmarks/rivals</module>
             </modules>
+        </profile>
+        <!-- The tests also run on the oldest supported Java, and this is the last Error Prone that does. -->
+        <profile>
+            <id>jdk17</id>
+            <activation>
+                <jdk>[17,21)</jdk>
+            </activation>
+            <properties>
+                <errorprone.version>2.42.0</errorprone.version>
+            </properties>
         </profile>
         <profile>
             <id>jdk21</id>

@@ -11,8 +11,8 @@ updates:
       plugins:
         patterns: ["org.apache.maven.plugins:*"]
     ignore:
-      # Later versions do not run on Java 17.
-      - dependency-name: com.google.errorprone:error_prone_core
+      # Later versions change what a logged statement does.
+      - dependency-name: org.xerial:sqlite-jdbc
       # The tests use the oldest supported Maven on purpose.
       - dependency-name: org.apache.maven:apache-maven
   - package-ecosystem: npm

@@ -16,9 +16,9 @@
         <test.forks>2</test.forks>
         <!-- The API has types of optional libraries. To require them transitively would force them on every user. -->
         <lint.module>,-exports</lint.module>
-        <bucket4j.version>8.21.0</bucket4j.version>
-        <shedlock.version>7.10.1</shedlock.version>
-        <spring-integration.version>7.2.0</spring-integration.version>
+        <bucket4j.version>8.24.0</bucket4j.version>
+        <shedlock.version>7.12.0</shedlock.version>
+        <spring-integration.version>7.2.1</spring-integration.version>
         <!-- The last versions whose contract tests are published. -->
         <bucket4j-contract.version>8.19.0</bucket4j-contract.version>
         <shedlock-contract.version>6.6.1</shedlock-contract.version>

@@ -164,7 +164,7 @@
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-failsafe-plugin</artifactId>
-                <version>3.6.1</version>
+                <version>3.7.0</version>
                 <configuration>
                     <argLine>-Xmx256m ${test.jvm.arguments}</argLine>
                     <classesDirectory>${project.build.outputDirectory}</classesDirectory>

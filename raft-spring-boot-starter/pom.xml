@@ -16,7 +16,7 @@
         <module.name>io.github.reactiveraft.spring</module.name>
         <test.forks>2</test.forks>
         <spring-boot.version>4.2.1</spring-boot.version>
-        <springdoc.version>3.2.0</springdoc.version>
+        <springdoc.version>3.4.0</springdoc.version>
         <!-- Spring sets these fields of tests. -->
         <errorprone.options>-XepOpt:NullAway:ExcludedFieldAnnotations=org.springframework.beans.factory.annotation.Autowired</errorprone.options>
     </properties>

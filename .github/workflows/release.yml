@@ -27,7 +27,7 @@ jobs:
       - uses: actions/setup-java@v6
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
       - name: Check that the manual is that of this release
         if: ${{ !contains(github.ref_name, '-') }}
         run: |

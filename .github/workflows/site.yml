@@ -28,14 +28,17 @@ jobs:
       - name: Install the programs
         run: |
           apt-get update -qq
-          apt-get install -y -qq --no-install-recommends ca-certificates chromium curl git nodejs npm unzip
+          apt-get install -y -qq --no-install-recommends ca-certificates chromium curl git libatomic1 unzip
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - uses: actions/setup-java@v6
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 26
       - run: scripts/site
       - run: npm --prefix site test
       - uses: actions/upload-pages-artifact@v4

@@ -30,7 +30,7 @@ jobs:
       - name: Install Git
         run: |
           apt-get update -qq
-          apt-get install -y -qq --no-install-recommends ca-certificates git
+          apt-get install -y -qq --no-install-recommends ca-certificates git libatomic1
           git config --system --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v7
         with:
@@ -44,6 +44,9 @@ jobs:
           cache: maven
       # The cache is in $HOME, which in a container is not the directory that Java takes for the user's home.
       - run: mkdir -p "$HOME/.m2" && ln -s "$HOME/.m2" /root/.m2
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 26
       - run: .ci/run
 
   readme:
@@ -65,7 +68,7 @@ jobs:
       - uses: actions/setup-java@v6
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
           cache: maven
       - run: ./mvnw -B -ntp -Dquick=demo package
       - name: Start the demo
@@ -91,7 +94,7 @@ jobs:
       - name: Install Git
         run: |
           apt-get update -qq
-          apt-get install -y -qq --no-install-recommends ca-certificates git
+          apt-get install -y -qq --no-install-recommends ca-certificates git libatomic1
           git config --system --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v7
         with:
@@ -100,8 +103,11 @@ jobs:
       - uses: actions/setup-java@v6
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
           cache: maven
       - run: mkdir -p "$HOME/.m2" && ln -s "$HOME/.m2" /root/.m2
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 26
       - run: scripts/ci-machine
       - run: .ci/nightly ${{ matrix.job }}

@@ -17,7 +17,7 @@
         <module.name>io.github.reactiveraft.reach</module.name>
         <asm.version>9.11.1</asm.version>
         <jacoco.version>0.8.16</jacoco.version>
-        <pitest.version>1.30.2</pitest.version>
+        <pitest.version>1.31.0</pitest.version>
     </properties>
 
     <dependencyManagement>
