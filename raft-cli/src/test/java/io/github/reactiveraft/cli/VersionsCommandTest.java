@@ -61,7 +61,7 @@ class VersionsCommandTest extends HostFixture {
         return RecordMachine.of(Required.class, new Required("")).query(Greet.class, (greet, state) -> "hello");
     }
 
-    /** Starts the only host with this release of the group a, and waits until that serves. */
+    /** Starts the first host with this release of the group a, and waits until that serves. */
     private void deploy(Supplier<StateMachine<?, ?, ?>> release) {
         moreKinds = server -> server.kind("app", group -> release.get());
         if (running.isEmpty()) {
@@ -237,6 +237,36 @@ class VersionsCommandTest extends HostFixture {
         raft("groups create b --kind app --replicas 1").done();
 
         assertThat(awaitVersions(NEVER)).contains(NEVER + "the creation of a group (group b)");
+    }
+
+    @Test
+    void recordsThatWereCreatedHalfwayThroughADeployCannotBeRolledBack() {
+        createHalfwayThrough(
+                records().build()::machine, records().feature("new").build()::machine, this::awaitSchemaOfRecords);
+    }
+
+    @Test
+    void serviceThatWasCreatedHalfwayThroughADeployCannotBeRolledBack() {
+        createHalfwayThrough(
+                service().build()::machine, service().feature("new").build()::machine, this::awaitSchema);
+    }
+
+    /** Only h1 gets the next release. Each host then gets a new group, and only that on h1 forbids the rollback. */
+    private void createHalfwayThrough(
+            Supplier<StateMachine<?, ?, ?>> former, Supplier<StateMachine<?, ?, ?>> next, Runnable awaitSchema) {
+        moreKinds = server -> server.kind("app", group -> former.get());
+        bootstrap(3);
+        raft("groups create a --kind app --replicas 3").done();
+        until(Placement::isBalanced);
+        awaitSchema.run();
+        deploy(next);
+        awaitSchema.run();
+        assertThat(raft("versions").done()).doesNotContain(NEVER);
+
+        raft("groups create b --kind app --replicas 1 --prefer h2").done();
+        raft("groups create c --kind app --replicas 1 --prefer h1").done();
+
+        assertThat(awaitVersions(NEVER)).contains(NEVER + "the creation of a group (group c)");
     }
 
     private void awaitSchemaOfRecords() {

@@ -11,8 +11,8 @@ public enum ApplicationSwitch {
     /** To a service's schema that has only added, so the former release still runs. The value is its revision. */
     REVOCABLE_SCHEMA("switch revocable-schema");
 
-    /** The figure of a replica that holds its upgrade: 1 if its release has more than the group's schema, else 0. */
-    public static final String HELD_BACK = "switch held-back";
+    /** The figure that a replica has while its release has more than the schema of its group. */
+    public static final String AHEAD = "switch ahead";
 
     private final String figure;
 

@@ -19,6 +19,7 @@ import io.github.reactiveraft.api.session.SharedSchedulers;
 import io.github.reactiveraft.cli.report.TextTable;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -95,6 +96,7 @@ public record ClusterReport(
      *
      * @param role null if it has given no report
      * @param lag the committed entries that it has not applied
+     * @param ahead whether its release has more than the schema of its group
      * @param current whether it has told a recent state
      */
     public record Replica(
@@ -103,6 +105,7 @@ public record ClusterReport(
             long lag,
             int understoodVersion,
             boolean holdsUpgrade,
+            boolean ahead,
             boolean current) {}
 
     /** Asks the members. */
@@ -201,21 +204,17 @@ public record ClusterReport(
                                 Math.max(0, commitIndex - one.lastApplied()),
                                 one.understoodVersion(),
                                 one.figures().containsKey("holds-upgrade"),
+                                one.isCurrent() && one.figures().containsKey(ApplicationSwitch.AHEAD),
                                 one.isCurrent()))
-                        .orElse(new Replica(host.value(), null, -1, -1, false, false)))
+                        .orElse(new Replica(host.value(), null, -1, -1, false, false, false)))
                 .toList();
         SortedMap<String, Long> figures = told.values().stream()
                 .filter(one -> !one.figures().isEmpty())
                 .max(Comparator.comparing(MemberReport.Replica::isCurrent)
                         .thenComparing(one -> one.role() == Role.LEADER)
                         .thenComparingLong(MemberReport.Replica::lastApplied))
-                .map(one -> new TreeMap<>(one.figures()))
-                .orElseGet(TreeMap::new);
-        // During a deploy, only the replicas of the new release have this figure.
-        told.values().stream()
-                .filter(MemberReport.Replica::isCurrent)
-                .flatMap(one -> Stream.ofNullable(one.figures().get(ApplicationSwitch.HELD_BACK)))
-                .forEach(held -> figures.merge(ApplicationSwitch.HELD_BACK, held, Math::max));
+                .map(MemberReport.Replica::figures)
+                .orElse(Collections.emptySortedMap());
         return new Group(
                 name,
                 kind,

@@ -15,7 +15,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -117,30 +116,36 @@ public record Upgrade(
     }
 
     /**
-     * Groups that have begun with a schema to which others of their kind have switched, or which is held back in those.
-     * They know no former one.
+     * Groups that have begun with a schema to which others of their kind have switched, or have yet to switch. They
+     * know no former one.
      */
     private static Stream<Switch> lateGroups(ClusterReport report) {
-        Set<String> switchedKinds = kinds(report, Upgrade::hasChangedSchema);
-        Set<String> heldKinds = kinds(report, group -> heldBack(group) > 0);
+        Set<String> switchedKinds = report.groups().stream()
+                .filter(Upgrade::hasChangedSchema)
+                .map(ClusterReport.Group::kind)
+                .collect(Collectors.toSet());
+        Map<String, Set<String>> upgradedByKind = report.groups().stream()
+                .collect(Collectors.groupingBy(
+                        ClusterReport.Group::kind, Collectors.flatMapping(Upgrade::membersAhead, Collectors.toSet())));
         return report.groups().stream()
                 .filter(group -> !hasChangedSchema(group))
                 .filter(group -> switchedKinds.contains(group.kind())
-                        || (heldKinds.contains(group.kind()) && heldBack(group) == 0))
+                        || hasSchemaOf(upgradedByKind.getOrDefault(group.kind(), Set.of()), group))
                 .filter(group -> group.replicas().stream().anyMatch(ClusterReport.Replica::current))
                 .map(group -> new Switch(group.name(), ApplicationSwitch.FINAL_SCHEMA, 1));
     }
 
-    private static Set<String> kinds(ClusterReport report, Predicate<ClusterReport.Group> isMeant) {
-        return report.groups().stream()
-                .filter(isMeant)
-                .map(ClusterReport.Group::kind)
-                .collect(Collectors.toSet());
+    private static Stream<String> membersAhead(ClusterReport.Group group) {
+        return group.replicas().stream().filter(ClusterReport.Replica::ahead).map(ClusterReport.Replica::member);
     }
 
-    /** Negative if the replica that has reported does not hold its upgrade. */
-    private static long heldBack(ClusterReport.Group group) {
-        return group.figures().getOrDefault(ApplicationSwitch.HELD_BACK, -1L);
+    /** Whether the group has all that the release of these members has. One that holds its upgrade counts as theirs. */
+    private static boolean hasSchemaOf(Set<String> upgraded, ClusterReport.Group group) {
+        return !upgraded.isEmpty()
+                && group.replicas().stream().noneMatch(ClusterReport.Replica::ahead)
+                && group.replicas().stream()
+                        .filter(ClusterReport.Replica::current)
+                        .anyMatch(replica -> replica.holdsUpgrade() || upgraded.contains(replica.member()));
     }
 
     private static boolean hasChangedSchema(ClusterReport.Group group) {

@@ -141,7 +141,9 @@ record ServiceStatus(ServiceState state, int version, Supplier<String> whyComman
         }
         if (state.definition().isHeld()) {
             figures.put("holds-upgrade", 1L);
-            figures.put(ApplicationSwitch.HELD_BACK, state.binding().isAhead() ? 1L : 0L);
+        }
+        if (schema.revision() > 0 && state.binding().isAhead()) {
+            figures.put(ApplicationSwitch.AHEAD, 1L);
         }
         return figures;
     }

@@ -205,7 +205,9 @@ public final class RecordStateMachine<S> extends SimpleStateMachine<State<S>, Co
         }
         if (release.definition().holdsUpgrade()) {
             figures.put("holds-upgrade", 1L);
-            figures.put(ApplicationSwitch.HELD_BACK, state().schema().isComplete() ? 0L : 1L);
+        }
+        if (state().isStarted() && !state().schema().isComplete()) {
+            figures.put(ApplicationSwitch.AHEAD, 1L);
         }
         return figures;
     }
