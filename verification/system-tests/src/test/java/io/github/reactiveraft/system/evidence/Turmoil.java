@@ -63,7 +63,7 @@ final class Turmoil {
 
     private List<Integer> draw(int count) {
         List<Integer> all = new ArrayList<>(List.of(0, 1, 2));
-        return Stream.generate(() -> all.remove(random.nextInt(all.size())))
+        return Stream.generate(() -> all.remove(/* index */ random.nextInt(all.size())))
                 .limit(count)
                 .toList();
     }
