@@ -86,7 +86,7 @@
         <errorprone.version>2.54.0</errorprone.version>
         <nullaway.version>0.14.4</nullaway.version>
         <!-- The oldest Maven with which a user's project is tested. -->
-        <oldest.maven.version>3.8.7</oldest.maven.version>
+        <oldest.maven.version>3.10.0</oldest.maven.version>
         <palantir-java-format.version>2.103.0</palantir-java-format.version>
 
         <!-- No warnings about unprocessed annotations, and about serialization, which exceptions inherit but nothing uses. -->

@@ -171,7 +171,7 @@
                                     <version>[17,)</version>
                                 </requireJavaVersion>
                                 <requireMavenVersion>
-                                    <version>[3.8.7,)</version>
+                                    <version>[3.10,)</version>
                                 </requireMavenVersion>
                                 <banDuplicatePomDependencyVersions/>
                             </rules>

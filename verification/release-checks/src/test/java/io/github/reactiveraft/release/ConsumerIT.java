@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * A project outside the checkout has the POM and the code of the manual, and gets the library from the release folder.
- * The oldest Maven builds it, because that one needs the versions of the plugins.
+ * The oldest supported Maven builds it.
  */
 class ConsumerIT {
 

@@ -45,7 +45,7 @@ final class Maven {
         return new Maven(System.getProperty("maven.home"), name, Path.of(System.getProperty("release.folder")));
     }
 
-    /** The oldest version that is supported. Its default plugins are more than ten years old. */
+    /** The oldest version that is supported. */
     static Maven oldest(String name) throws IOException {
         return oldest(name, Path.of(System.getProperty("release.folder")));
     }
