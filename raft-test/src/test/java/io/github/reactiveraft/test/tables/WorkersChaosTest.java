@@ -399,6 +399,9 @@ class WorkersChaosTest {
         private int paidCount;
         private long begunAt;
 
+        /** That of the latest worker; 0 for a remote client. */
+        private int node;
+
         Run(RaftClusters clusters) {
             random = new SplittableRandom(clusters.seed());
             site = siteOn(clusters);
@@ -430,13 +433,19 @@ class WorkersChaosTest {
         }
 
         private ServiceClient start(int number) {
-            ServiceClient client = random.nextBoolean()
+            node = random.nextBoolean() ? 0 : otherNode();
+            ServiceClient client = node == 0
                     ? site.client("w" + number)
-                    : ServiceClient.of(
-                            site.cluster.node(random.nextInt(1, 4)).raft().orElseThrow(), site.cluster.scheduler());
+                    : ServiceClient.of(site.cluster.node(node).raft().orElseThrow(), site.cluster.scheduler());
             client.consume(PAYMENTS, concurrency, this::pay)
                     .subscribe(null, failure -> violations.add(failure.toString()));
             return client;
+        }
+
+        /** On the node of the leaving worker, {@code stopWorkers} would stop its successor too. */
+        private int otherNode() {
+            int drawn = random.nextInt(1, 4);
+            return drawn == node ? drawn % 3 + 1 : drawn;
         }
 
         private ServiceClient replace(ServiceClient leaving, int number) {
