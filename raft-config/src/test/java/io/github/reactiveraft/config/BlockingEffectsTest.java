@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
@@ -147,5 +148,27 @@ class BlockingEffectsTest {
         leaving.dispose();
 
         assertNothingOvertakesTheCallFor(12);
+    }
+
+    @Test
+    void effectThatClosesItsNodeIsNotInterruptedWhenItIsCancelled() {
+        CountDownLatch cancelled = new CountDownLatch(1);
+        CompletableFuture<Boolean> isUndisturbed = new CompletableFuture<>();
+
+        shop.consume(
+                        COPIER,
+                        delivery -> DurableConsumer.blocking(() -> {
+                                    try {
+                                        node.close().toFuture().get();
+                                        return isUndisturbed.complete(
+                                                cancelled.await(WAIT.toSeconds(), TimeUnit.SECONDS));
+                                    } catch (InterruptedException disturbed) {
+                                        return isUndisturbed.completeExceptionally(disturbed);
+                                    }
+                                })
+                                .doFinally(signal -> cancelled.countDown()))
+                .subscribe();
+
+        assertThat(isUndisturbed).succeedsWithin(WAIT).isEqualTo(true);
     }
 }

@@ -79,7 +79,8 @@ public final class DurableConsumer<E> {
      *
      * <p>The effect is not tried again, no later event of its key begins, and the worker does not give up its lease,
      * before the call has returned, even if a timeout has cancelled it. Only a lease that cannot be renewed passes on
-     * earlier. A cancellation interrupts the call's thread.
+     * earlier. A cancellation interrupts the call's thread, unless the call has itself closed the worker's node or
+     * client.
      *
      * @return the result, or empty for null. Fails with {@link IllegalStateException} if the subscriber is no part of
      *     an effect, or if that has ended before the call starts

@@ -196,6 +196,10 @@ public final class ConsumerWorker<E> implements Supplier<Mono<Void>> {
      */
     @Override
     public Mono<Void> get() {
+        if (isOwnEffect(Context.empty())) {
+            // The close cancels this effect, and an interrupt would end its wait for that close.
+            EffectThreads.spareThisThread();
+        }
         stop.onClose();
         return awaitHandOver();
     }

@@ -43,6 +43,7 @@ final class EffectThreads {
     private static final class EffectThread extends Thread {
 
         private @Nullable EffectContext effect;
+        private volatile boolean isSpared;
 
         EffectThread(Runnable task) {
             super(null, task, "raft-effects", 0, false);
@@ -62,12 +63,20 @@ final class EffectThreads {
             return call.call();
         } finally {
             own.effect = null;
+            own.isSpared = false;
         }
     }
 
     /** The effect whose blocking call this thread is running. */
     static @Nullable EffectContext ofThisThread() {
         return Thread.currentThread() instanceof EffectThread own ? own.effect : null;
+    }
+
+    /** Keeps a cancellation from interrupting the blocking call that this thread is running. */
+    static void spareThisThread() {
+        if (Thread.currentThread() instanceof EffectThread own) {
+            own.isSpared = true;
+        }
     }
 
     /** Names the process for an operator. A simulation must not depend on where it runs. */
@@ -194,7 +203,8 @@ final class EffectThreads {
             }
             synchronized (this) {
                 isDisposed = true;
-                if (thread != null && !thread.equals(Thread.currentThread())) {
+                boolean isSpared = thread instanceof EffectThread own && own.isSpared;
+                if (thread != null && !isSpared && !thread.equals(Thread.currentThread())) {
                     thread.interrupt();
                 }
             }
