@@ -251,7 +251,7 @@ class VersionsCommandTest extends HostFixture {
                 service().build()::machine, service().feature("new").build()::machine, this::awaitSchema);
     }
 
-    /** Only h1 gets the next release. Each host then gets a new group, and only that on h1 forbids the rollback. */
+    /** Only h1 gets the next release. A new group on h1 then forbids the rollback, and one on h2 does not. */
     private void createHalfwayThrough(
             Supplier<StateMachine<?, ?, ?>> former, Supplier<StateMachine<?, ?, ?>> next, Runnable awaitSchema) {
         moreKinds = server -> server.kind("app", group -> former.get());
