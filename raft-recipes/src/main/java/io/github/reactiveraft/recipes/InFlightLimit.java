@@ -9,6 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import reactor.core.Disposable;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 import reactor.core.scheduler.Scheduler;
@@ -27,6 +28,8 @@ final class InFlightLimit {
 
     private static final int MOST_WAITING = 65_536;
     private static final long MOST_WAITING_BYTES = 64L << 20;
+
+    private final Sinks.Many<Boolean> missedSamples = Sinks.many().multicast().directBestEffort();
 
     // All guarded by this.
     private final Set<Turn> waiting = new LinkedHashSet<>();
@@ -70,6 +73,14 @@ final class InFlightLimit {
         };
     }
 
+    /**
+     * Emits when a caller gives up on a command that was sent, while others wait. Its answer would have told whether
+     * more may be sent. A request {@linkplain #outOfTurn out of turn} can tell that instead.
+     */
+    Flux<Boolean> missedSamples() {
+        return missedSamples.asFlux();
+    }
+
     /** Subscribes to a command when it is its turn. */
     <T> Mono<T> inTurn(int bytes, Mono<T> request) {
         return inTurn(bytes, false, Mono.defer(() -> timed(request, bytes)));
@@ -110,8 +121,19 @@ final class InFlightLimit {
         }
         Supplier<Pace.Sample> sample = beginSample((long) bytes + Pace.REQUEST_BYTES, timing.clock);
         boolean isAlone = sentCount - sentReadCount == 1;
-        return request.doOnCancel(() -> locked(() -> timing.onCancel(sample.get())))
+        return request.doOnCancel(() -> onCancel(timing, sample))
                 .doOnNext(answer -> locked(() -> timing.onAnswer(sample.get(), isAlone)));
+    }
+
+    private void onCancel(Pace timing, Supplier<Pace.Sample> sample) {
+        synchronized (this) {
+            timing.onCancel(sample.get());
+            if (waiting.isEmpty()) {
+                return;
+            }
+        }
+        // It fails if nobody needs the signal now, or if another thread is giving it.
+        Sinks.EmitResult unused = missedSamples.tryEmitNext(true);
     }
 
     /** The result ends the sample. A request may overtake others, so only those count that have ended before it. */

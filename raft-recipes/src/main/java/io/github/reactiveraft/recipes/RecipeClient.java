@@ -92,6 +92,11 @@ final class RecipeClient {
         return window.keepQueueWithin(allowed, sessionTimers);
     }
 
+    /** Emits when only a renewal can tell whether the commands that wait may be sent. */
+    Flux<Boolean> missedSamples() {
+        return window.missedSamples();
+    }
+
     /** Uses a newer command if its version is in force, and otherwise one that does about the same. */
     <T> Mono<T> newerOrElse(Mono<T> newer, Mono<T> older) {
         return Mono.defer(() -> {

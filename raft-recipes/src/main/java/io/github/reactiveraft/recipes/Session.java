@@ -101,7 +101,8 @@ final class Session {
 
     void start() {
         upkeep.add(client.leaveRoomForRenewals(timeout.dividedBy(QUEUE_PART)));
-        upkeep.add(Flux.merge(clusterChange(), lapse(), renewals(), grants()).subscribe(never -> {}, this::failed));
+        upkeep.add(Flux.merge(clusterChange(), lapse(), renewals(), probes(), grants())
+                .subscribe(never -> {}, this::failed));
     }
 
     SessionRules.Id id() {
@@ -187,6 +188,17 @@ final class Session {
                 .flatMap(
                         tick -> renew().retryWhen(retry).take(timeout, client.sessionTimers()), MOST_RENEWALS_UNDER_WAY)
                 .then();
+    }
+
+    /**
+     * Further renewals, one at a time, that measure the queue while callers give up before their answers. The regular
+     * ones are too rare for that: the callers' retries would grow faster than the limit that holds them back.
+     */
+    private Mono<Void> probes() {
+        Mono<Long> probe = renew().subscribeOn(client.sessionTimers())
+                .take(timeout, client.sessionTimers())
+                .onErrorComplete(RecipeClient::mayPass);
+        return client.missedSamples().flatMap(missed -> probe, 1).then();
     }
 
     /** The fast way to learn of a grant. After a gap, a renewal tells what was missed. */

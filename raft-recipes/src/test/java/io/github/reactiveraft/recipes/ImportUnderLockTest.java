@@ -206,6 +206,25 @@ class ImportUnderLockTest {
     }
 
     @Test
+    void retriesOfLargeValuesUnderALockComeToAnEnd(RaftClusters clusters) {
+        var cluster = start(clusters);
+        var follower = cluster.followers().get(0);
+        cluster.slowLink(follower, cluster.leader(), Duration.ofMillis(280));
+        Recipes recipes = Recipes.over(follower.raft().orElseThrow(), Duration.ofSeconds(10), cluster.scheduler());
+        Mono<Integer> put = fill(recipes, 1, 50_000)
+                .single()
+                .timeout(Duration.ofMillis(500), cluster.scheduler())
+                .retry(10);
+        Flux<Integer> load = Flux.interval(Duration.ofMillis(25), cluster.scheduler())
+                .take(200)
+                .flatMap(tick -> put, 200);
+
+        StepVerifier.create(cluster.drive(recipes.lock("import").guard(load.count())))
+                .expectNext(200L)
+                .verifyComplete();
+    }
+
+    @Test
     void callersThatGiveUpAreServedAgainAfterAFailover(RaftClusters clusters) {
         var cluster = start(clusters);
         var near = cluster.followers().get(0);
