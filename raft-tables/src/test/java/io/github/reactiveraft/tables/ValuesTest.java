@@ -22,6 +22,7 @@ import java.time.YearMonth;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
+import java.util.Currency;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -198,6 +199,19 @@ class ValuesTest {
         assertThatThrownBy(() -> read(Loose.class, json))
                 .isInstanceOf(InvalidValueException.class)
                 .hasMessage(message);
+    }
+
+    @Test
+    void zoneOrCurrencyOfANewerJdkNamesTheRemedy() {
+        assertThatThrownBy(() -> read(ZoneId.class, "'Europe/Atlantis'"))
+                .hasMessageEndingWith("This JDK does not know that time zone; if it is a new one, update the JDK");
+        assertThatThrownBy(() -> read(ZonedDateTime.class, "'2027-01-31T19:30+01:00[Europe/Atlantis]'"))
+                .hasMessageContaining("does not know that time zone");
+        assertThatThrownBy(() -> read(Currency.class, "'QQQ'")).hasMessageContaining("does not know that currency");
+
+        assertThatThrownBy(() -> read(ZonedDateTime.class, "'2027-13-31T19:30+01:00[Europe/Paris]'"))
+                .hasMessageNotContaining("JDK");
+        assertThatThrownBy(() -> read(Currency.class, "'euro'")).hasMessageNotContaining("JDK");
     }
 
     @ParameterizedTest

@@ -30,6 +30,7 @@ import java.util.UUID;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
@@ -43,6 +44,7 @@ final class Scalars {
     static final int MAX_DIGITS = 1_000;
 
     private static final Pattern UUID_TEXT = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
+    private static final Pattern ZONE_NAME = Pattern.compile("(?:^|\\[)(\\w++/[\\w/+-]++)]?$");
 
     private static final Set<Class<?>> WHOLE_NUMBERS = Set.of(Byte.class, Short.class, Integer.class, Long.class);
     private static final Set<Class<?>> TIMES =
@@ -238,6 +240,20 @@ final class Scalars {
         return EXAMPLES.containsKey(type) ? ", such as " + EXAMPLES.get(type) : "";
     }
 
+    /** Advice for a time zone or a currency that another member's JDK may have written; empty for other texts. */
+    private static String adviceOnJdk(Class<?> type, String text) {
+        Matcher zone = ZONE_NAME.matcher(text);
+        boolean isUnknownZone = (type == ZoneId.class || type == ZonedDateTime.class)
+                && zone.find()
+                && !ZoneId.getAvailableZoneIds().contains(zone.group(1));
+        if (isUnknownZone) {
+            return ". This JDK does not know that time zone; if it is a new one, update the JDK";
+        }
+        return type == Currency.class && text.matches("[A-Z]{3}")
+                ? ". This JDK does not know that currency; if it is a new one, update the JDK"
+                : "";
+    }
+
     private static InvalidValueException tooManyDigits() {
         return new InvalidValueException("a number may have at most " + MAX_DIGITS + " digits, and a scale as large")
                 .beyondLimit();
@@ -297,7 +313,8 @@ final class Scalars {
                 }
                 throw new InvalidValueException(
                         InvalidValueException.Kind.MALFORMED,
-                        InvalidValueException.quoted(text) + " is not a valid " + name() + example(type),
+                        InvalidValueException.quoted(text) + " is not a valid " + name() + example(type)
+                                + adviceOnJdk(type, text),
                         malformed);
             }
         }
