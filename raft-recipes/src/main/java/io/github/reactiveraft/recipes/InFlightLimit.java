@@ -6,6 +6,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import reactor.core.Disposable;
@@ -29,7 +31,7 @@ final class InFlightLimit {
     private static final int MOST_WAITING = 65_536;
     private static final long MOST_WAITING_BYTES = 64L << 20;
 
-    private final Sinks.Many<Boolean> missedSamples = Sinks.many().multicast().directBestEffort();
+    private final Sinks.Many<Boolean> probesDue = Sinks.many().multicast().directBestEffort();
 
     // All guarded by this.
     private final Set<Turn> waiting = new LinkedHashSet<>();
@@ -74,11 +76,11 @@ final class InFlightLimit {
     }
 
     /**
-     * Emits when a caller gives up on a command that was sent, while others wait. Its answer would have told whether
-     * more may be sent. A request {@linkplain #outOfTurn out of turn} can tell that instead.
+     * Emits while requests wait behind abandoned commands, whose callers have given up. Those get no answer, so only a
+     * request {@linkplain #outOfTurn out of turn} can tell that they have passed, and how long that took.
      */
-    Flux<Boolean> missedSamples() {
-        return missedSamples.asFlux();
+    Flux<Boolean> probesDue() {
+        return probesDue.asFlux();
     }
 
     /** Subscribes to a command when it is its turn. */
@@ -94,11 +96,14 @@ final class InFlightLimit {
         });
     }
 
-    private synchronized void onUrgentAnswer(Supplier<Pace.Sample> sample) {
-        latestUrgent = sample.get();
-        if (pace != null) {
-            pace.onRenewal(latestUrgent);
+    private void onUrgentAnswer(Supplier<Pace.Sample> sample) {
+        synchronized (this) {
+            latestUrgent = sample.get();
+            if (pace != null) {
+                pace.onRenewal(latestUrgent);
+            }
         }
+        sendWaiting();
     }
 
     /** A read is not in the log, so it is not paced, and passes the commands that are. */
@@ -110,7 +115,10 @@ final class InFlightLimit {
         return Mono.defer(() -> {
             Turn turn = new Turn(bytes, isRead);
             Mono<T> sent = request.doOnError(RaftException.Unavailable.class, this::failWaiting);
-            return (enter(turn) ? sent : turn.start.asMono().then(sent)).doFinally(signal -> leave(turn));
+            Mono<T> started = enter(turn)
+                    ? sent
+                    : turn.start.asMono().doFirst(this::askForProbe).then(sent);
+            return started.doFinally(signal -> leave(turn));
         });
     }
 
@@ -120,26 +128,22 @@ final class InFlightLimit {
             return request;
         }
         Supplier<Pace.Sample> sample = beginSample((long) bytes + Pace.REQUEST_BYTES, timing.clock);
-        boolean isAlone = sentCount - sentReadCount == 1;
-        return request.doOnCancel(() -> onCancel(timing, sample))
-                .doOnNext(answer -> locked(() -> timing.onAnswer(sample.get(), isAlone)));
-    }
-
-    private void onCancel(Pace timing, Supplier<Pace.Sample> sample) {
-        synchronized (this) {
-            timing.onCancel(sample.get());
-            if (waiting.isEmpty()) {
-                return;
+        boolean isAlone = sentCount - sentReadCount == 1 && abandonedBytes() == 0;
+        // A subscriber may also cancel after the answer, or twice.
+        AtomicBoolean hasEnded = new AtomicBoolean();
+        Consumer<Runnable> once = end -> {
+            if (!hasEnded.getAndSet(true)) {
+                locked(end);
             }
-        }
-        // It fails if nobody needs the signal now, or if another thread is giving it.
-        Sinks.EmitResult unused = missedSamples.tryEmitNext(true);
+        };
+        return request.doOnCancel(() -> once.accept(() -> timing.onCancel(sample.get())))
+                .doOnNext(answer -> once.accept(() -> timing.onAnswer(sample.get(), isAlone)));
     }
 
     /** The result ends the sample. A request may overtake others, so only those count that have ended before it. */
     private synchronized Supplier<Pace.Sample> beginSample(long ownBytes, Scheduler clock) {
         long underWay = bytesUnderWay();
-        long endedBefore = endedBytes;
+        long endedBefore = endedBytes - abandonedBytes();
         long sentAt = clock.now(TimeUnit.NANOSECONDS);
         return () -> new Pace.Sample(
                 Math.min(underWay, endedBytes - endedBefore + ownBytes),
@@ -153,7 +157,11 @@ final class InFlightLimit {
     }
 
     private long bytesUnderWay() {
-        return sentBytes + (long) (sentCount - sentReadCount) * Pace.REQUEST_BYTES;
+        return sentBytes + (long) (sentCount - sentReadCount) * Pace.REQUEST_BYTES + abandonedBytes();
+    }
+
+    private long abandonedBytes() {
+        return pace == null ? 0 : pace.abandonedBytes();
     }
 
     /** While a renewal is late, only one request is under way: the cluster has enough to do. */
@@ -184,7 +192,8 @@ final class InFlightLimit {
 
     private boolean fits(Turn turn) {
         boolean isPaced = isNarrow || (!turn.isRead && pace != null && bytesUnderWay() > pace.bytes());
-        return sentCount == 0 || (!isPaced && sentCount < MOST_SENT && sentBytes + turn.bytes <= MOST_SENT_BYTES);
+        boolean isFirst = sentCount == 0 && (turn.isRead || abandonedBytes() == 0);
+        return isFirst || (!isPaced && sentCount < MOST_SENT && sentBytes + turn.bytes <= MOST_SENT_BYTES);
     }
 
     private void markSent(Turn turn) {
@@ -219,6 +228,17 @@ final class InFlightLimit {
         for (Turn next = takeNext(); next != null; next = takeNext()) {
             next.start.emitEmpty(Sinks.EmitFailureHandler.FAIL_FAST);
         }
+        askForProbe();
+    }
+
+    private void askForProbe() {
+        synchronized (this) {
+            if (waiting.isEmpty() || abandonedBytes() == 0) {
+                return;
+            }
+        }
+        // It fails if the session has ended, or if another thread is asking just now.
+        Sinks.EmitResult unused = probesDue.tryEmitNext(true);
     }
 
     private synchronized @Nullable Turn takeNext() {

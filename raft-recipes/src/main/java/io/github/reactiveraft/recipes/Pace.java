@@ -1,6 +1,8 @@
 package io.github.reactiveraft.recipes;
 
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import reactor.core.scheduler.Scheduler;
 
 /**
@@ -37,6 +39,13 @@ final class Pace {
     private long answered = Long.MIN_VALUE;
     private long cancelled = Long.MIN_VALUE;
 
+    /** Commands whose callers have given up may still be in a socket or a log. They are in the order of that moment. */
+    private final Deque<Abandoned> abandoned = new ArrayDeque<>();
+
+    private long abandonedBytes;
+
+    private record Abandoned(long bytes, long cancelledAt) {}
+
     /** A request has waited for so many bytes, including its own. */
     record Sample(long bytes, long ownBytes, long sentAt, long delay) {}
 
@@ -52,6 +61,11 @@ final class Pace {
         return Math.max(bytes, headroom);
     }
 
+    /** Of abandoned commands that may still be under way. They count towards the limit, so they stay few. */
+    long abandonedBytes() {
+        return abandonedBytes;
+    }
+
     /**
      * Adjusts the estimate to an answer's delay. It at most doubles, so that several clients notice each other's load.
      * A short delay is allowed twice over, because the way may have become longer, or others may load the cluster.
@@ -60,6 +74,7 @@ final class Pace {
      * becomes the base.
      */
     void onAnswer(Sample sample, boolean wasAlone) {
+        forgetAbandonedBefore(sample);
         answered = Math.max(answered, sample.sentAt());
         fastest = wasAlone && sample.bytes() < LEAST_BYTES ? sample.delay() : Math.min(fastest, sample.delay());
         long allowedQueue = Math.max(0, allowed - fastest) + allowed;
@@ -88,6 +103,15 @@ final class Pace {
 
     void onCancel(Sample sample) {
         cancelled = Math.max(cancelled, sample.sentAt());
+        abandoned.add(new Abandoned(sample.ownBytes(), sample.sentAt() + sample.delay()));
+        abandonedBytes += sample.ownBytes();
+    }
+
+    /** What was abandoned before an answered request was sent has either been withdrawn, or has passed ahead of it. */
+    private void forgetAbandonedBefore(Sample sample) {
+        while (!abandoned.isEmpty() && abandoned.element().cancelledAt() <= sample.sentAt()) {
+            abandonedBytes -= abandoned.remove().bytes();
+        }
     }
 
     /** Callers may wait for their turn so long that they give up before any answer. Then only renewals tell. */
@@ -95,6 +119,7 @@ final class Pace {
         if (cancelled > answered) {
             onAnswer(sample, false);
         } else {
+            forgetAbandonedBefore(sample);
             adjustHeadroom(sample);
         }
     }

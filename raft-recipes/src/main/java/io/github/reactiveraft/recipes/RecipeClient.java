@@ -93,8 +93,8 @@ final class RecipeClient {
     }
 
     /** Emits when only a renewal can tell whether the commands that wait may be sent. */
-    Flux<Boolean> missedSamples() {
-        return window.missedSamples();
+    Flux<Boolean> probesDue() {
+        return window.probesDue();
     }
 
     /** Uses a newer command if its version is in force, and otherwise one that does about the same. */

@@ -198,7 +198,10 @@ final class Session {
         Mono<Long> probe = renew().subscribeOn(client.sessionTimers())
                 .take(timeout, client.sessionTimers())
                 .onErrorComplete(RecipeClient::mayPass);
-        return client.missedSamples().flatMap(missed -> probe, 1).then();
+        return client.probesDue()
+                .onBackpressureLatest()
+                .flatMap(due -> probe, 1)
+                .then();
     }
 
     /** The fast way to learn of a grant. After a gap, a renewal tells what was missed. */

@@ -76,6 +76,27 @@ class ImportUnderLockTest {
                 .verifyComplete();
     }
 
+    @ParameterizedTest
+    @CsvSource({"10000, 25, 250000, 500", "50000, 80, 500000, 500", "1000, 25, 30000, 1000"})
+    void callersThatGiveUpDoNotCostTheLock(int bytes, int interval, int perSecond, int timeout, RaftClusters clusters) {
+        var cluster = start(clusters);
+        narrow(cluster, perSecond);
+        Recipes recipes =
+                Recipes.over(cluster.leader().raft().orElseThrow(), Duration.ofSeconds(10), cluster.scheduler());
+        Mono<Boolean> isAnswered = fill(recipes, 1, bytes)
+                .hasElements()
+                .timeout(Duration.ofMillis(timeout), cluster.scheduler())
+                .retry(2)
+                .onErrorReturn(false);
+        Flux<Boolean> load = Flux.interval(Duration.ofMillis(interval), cluster.scheduler())
+                .take(12_000 / interval)
+                .flatMap(tick -> isAnswered, 500);
+
+        StepVerifier.create(cluster.drive(recipes.lock("import").guard(load.collectList())))
+                .assertNext(answers -> assertThat(answers).contains(true, false))
+                .verifyComplete();
+    }
+
     @Test
     void importKeepsItsLockJustAfterTheLinksHaveNarrowed(RaftClusters clusters) {
         var cluster = start(clusters);
