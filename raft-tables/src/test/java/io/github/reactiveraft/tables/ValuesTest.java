@@ -211,6 +211,8 @@ class ValuesTest {
 
         assertThatThrownBy(() -> read(ZonedDateTime.class, "'2027-13-31T19:30+01:00[Europe/Paris]'"))
                 .hasMessageNotContaining("JDK");
+        assertThatThrownBy(() -> read(ZonedDateTime.class, "'Jan/31/2027'")).hasMessageNotContaining("JDK");
+        assertThatThrownBy(() -> read(ZoneId.class, "'2027/01/31'")).hasMessageNotContaining("JDK");
         assertThatThrownBy(() -> read(Currency.class, "'euro'")).hasMessageNotContaining("JDK");
     }
 

@@ -44,7 +44,7 @@ final class Scalars {
     static final int MAX_DIGITS = 1_000;
 
     private static final Pattern UUID_TEXT = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
-    private static final Pattern ZONE_NAME = Pattern.compile("(?:^|\\[)(\\w++/[\\w/+-]++)]?$");
+    private static final Pattern ZONE_IN_BRACKETS = Pattern.compile("\\[([A-Za-z]++/[\\w/+-]++)]$");
 
     private static final Set<Class<?>> WHOLE_NUMBERS = Set.of(Byte.class, Short.class, Integer.class, Long.class);
     private static final Set<Class<?>> TIMES =
@@ -242,7 +242,7 @@ final class Scalars {
 
     /** Advice for a time zone or a currency that another member's JDK may have written; empty for other texts. */
     private static String adviceOnJdk(Class<?> type, String text) {
-        Matcher zone = ZONE_NAME.matcher(text);
+        Matcher zone = ZONE_IN_BRACKETS.matcher(type == ZoneId.class ? "[" + text + "]" : text);
         boolean isUnknownZone = (type == ZoneId.class || type == ZonedDateTime.class)
                 && zone.find()
                 && !ZoneId.getAvailableZoneIds().contains(zone.group(1));
