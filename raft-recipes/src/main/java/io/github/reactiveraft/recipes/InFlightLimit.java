@@ -92,7 +92,7 @@ final class InFlightLimit {
     <T> Mono<T> outOfTurn(Mono<T> request, Scheduler clock) {
         return Mono.defer(() -> {
             Supplier<Pace.Sample> sample = beginSample(0, clock);
-            return request.doOnNext(answer -> onUrgentAnswer(sample));
+            return request.doOnNext(answer -> onUrgentAnswer(sample)).doOnError(failure -> onUrgentFailure(sample));
         });
     }
 
@@ -101,6 +101,16 @@ final class InFlightLimit {
             latestUrgent = sample.get();
             if (pace != null) {
                 pace.onRenewal(latestUrgent);
+            }
+        }
+        sendWaiting();
+    }
+
+    /** Requests wait no longer than this one for abandoned commands, so that they too notice an outage. */
+    private void onUrgentFailure(Supplier<Pace.Sample> sample) {
+        synchronized (this) {
+            if (pace != null) {
+                pace.forgetAbandonedBefore(sample.get());
             }
         }
         sendWaiting();
@@ -172,9 +182,9 @@ final class InFlightLimit {
         sendWaiting();
     }
 
-    /** Returns whether it may be sent at once. */
+    /** Returns whether it may be sent at once. A lone request always may, even behind abandoned commands. */
     private synchronized boolean enter(Turn turn) {
-        if ((turn.isRead || (waiting.isEmpty() && !isSending)) && fits(turn)) {
+        if ((turn.isRead || (waiting.isEmpty() && !isSending)) && (sentCount == 0 || fits(turn))) {
             markSent(turn);
             return true;
         }

@@ -108,7 +108,7 @@ final class Pace {
     }
 
     /** What was abandoned before an answered request was sent has either been withdrawn, or has passed ahead of it. */
-    private void forgetAbandonedBefore(Sample sample) {
+    void forgetAbandonedBefore(Sample sample) {
         while (!abandoned.isEmpty() && abandoned.element().cancelledAt() <= sample.sentAt()) {
             abandonedBytes -= abandoned.remove().bytes();
         }

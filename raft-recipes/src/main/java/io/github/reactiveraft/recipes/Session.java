@@ -192,10 +192,12 @@ final class Session {
 
     /**
      * Further renewals, one at a time, that measure the queue while callers give up before their answers. The regular
-     * ones are too rare for that: the callers' retries would grow faster than the limit that holds them back.
+     * ones are too rare for that: the callers' retries would grow faster than the limit that holds them back. They
+     * ignore the grants, because each would release once more the claims whose release is still waiting.
      */
     private Mono<Void> probes() {
-        Mono<Long> probe = renew().subscribeOn(client.sessionTimers())
+        Mono<?> probe = extendDeadline()
+                .subscribeOn(client.sessionTimers())
                 .take(timeout, client.sessionTimers())
                 .onErrorComplete(RecipeClient::mayPass);
         return client.probesDue()
@@ -217,6 +219,15 @@ final class Session {
 
     /** Returns the index up to which all grants are known. */
     private Mono<Long> renew() {
+        return extendDeadline()
+                .doOnNext(answer -> answer.held().stream()
+                        .filter(grant -> !SessionLeases.isRevocation(grant))
+                        .forEach(leases::granted))
+                .map(SessionRules.Renewed::index);
+    }
+
+    /** Sends a renewal; empty if the session is lost. */
+    private Mono<SessionRules.Renewed> extendDeadline() {
         return Mono.defer(() -> {
             if (!isLive()) {
                 lapsed();
@@ -226,7 +237,7 @@ final class Session {
             List<Lease> held = leases.all().stream().filter(Lease::isHeld).toList();
             return client.submitUrgent(new SessionRules.Renew(id))
                     .doOnNext(answer -> renewed(sent, held, answer))
-                    .map(SessionRules.Renewed::index);
+                    .filter(answer -> !upkeep.isDisposed());
         });
     }
 
@@ -243,9 +254,6 @@ final class Session {
             deadline.renewed(sent);
             lateAnswerCount.updateAndGet(count -> isLate() ? Math.min(count + 1, MOST_CONFIRMATIONS) : 0);
             client.yieldToRenewals(isLate());
-            answer.held().stream()
-                    .filter(grant -> !SessionLeases.isRevocation(grant))
-                    .forEach(leases::granted);
         }
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.RaftClient;
+import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.test.RaftCluster;
 import io.github.reactiveraft.test.RaftClusterExtension;
 import io.github.reactiveraft.test.RaftClusters;
@@ -95,6 +96,27 @@ class ImportUnderLockTest {
         StepVerifier.create(cluster.drive(recipes.lock("import").guard(load.collectList())))
                 .assertNext(answers -> assertThat(answers).contains(true, false))
                 .verifyComplete();
+    }
+
+    /** The command comes after the abandoned one was cancelled, or is already waiting behind it then. */
+    @ParameterizedTest
+    @CsvSource({"600, 11", "100, 21"})
+    void commandBehindAnAbandonedOneLearnsOfAnOutage(int delay, int seconds, RaftClusters clusters) {
+        var cluster = start(clusters);
+        var follower = cluster.followers().get(0);
+        Recipes recipes = Recipes.over(follower.raft().orElseThrow(), Duration.ofMinutes(10), cluster.scheduler());
+        recipes.lock("import").guard(Mono.never()).subscribe();
+        cluster.advance(Duration.ofSeconds(1));
+        cluster.isolate(follower);
+        fill(recipes, 1, 100_000)
+                .take(Duration.ofMillis(500), cluster.scheduler())
+                .subscribe();
+        cluster.advance(Duration.ofMillis(delay));
+        Duration begin = cluster.elapsed();
+
+        StepVerifier.create(cluster.drive(fill(recipes, 1, 1))).verifyError(RaftException.class);
+
+        assertThat(cluster.elapsed().minus(begin)).isLessThan(Duration.ofSeconds(seconds));
     }
 
     @Test
