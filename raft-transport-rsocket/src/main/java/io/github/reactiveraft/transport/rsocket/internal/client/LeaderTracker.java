@@ -199,11 +199,17 @@ final class LeaderTracker implements CallRouter {
             // election.
             boolean canWait = known == null && leader != null && isSecondaryHeard;
             Flux<LeaderReport> told = canWait ? afterPause(member) : reportsOf(member);
+            AtomicBoolean knowsNoLeader = new AtomicBoolean();
             return listenUntil(
-                    told.takeUntil(LeaderTracker::hasNoLeader).doOnComplete(() -> {
-                        primaryIndex++;
-                        reportFailure(member);
-                    }),
+                    told.doOnNext(report -> knowsNoLeader.set(hasNoLeader(report)))
+                            .takeUntil(LeaderTracker::hasNoLeader)
+                            .doOnComplete(() -> {
+                                primaryIndex++;
+                                // Otherwise it keeps its turn, as it may be the only one left to answer an operator.
+                                if (!knowsNoLeader.get() || member.equals(usableLeader())) {
+                                    reportFailure(member);
+                                }
+                            }),
                     hasFailed -> hasFailed || (usableLeader() != null && !member.equals(usableLeader())));
         });
     }

@@ -128,6 +128,23 @@ class LeaderTrackerTest {
         assertThat(heardFrom).containsExactly("one");
     }
 
+    @Test
+    void lastMemberThatAnswersGetsItsTurnWithoutALeader() {
+        report(ONE, 1, null);
+        member(TWO).tryEmitComplete().orThrow();
+        member(THREE).tryEmitComplete().orThrow();
+
+        for (int attempt = 0; attempt < 2 && !asked().equals(ONE); attempt++) {
+            tracker.reportFailure(asked());
+        }
+
+        // However long a request pauses before its next attempt, the listeners do not send it elsewhere.
+        for (int pause = 0; pause < 10; pause++) {
+            advanceMillis(100);
+            assertThat(asked()).isEqualTo(ONE);
+        }
+    }
+
     /** The connection to the leader stays open, but nothing is received. */
     @Test
     void secondaryReportsTheNextLeaderIfTheCurrentOneIsUnreachable() {
