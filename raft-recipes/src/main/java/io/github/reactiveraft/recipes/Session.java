@@ -192,12 +192,10 @@ final class Session {
 
     /**
      * Further renewals, one at a time, that measure the queue while callers give up before their answers. The regular
-     * ones are too rare for that: the callers' retries would grow faster than the limit that holds them back. They
-     * ignore the grants, because each would release once more the claims whose release is still waiting.
+     * ones are too rare for that: the callers' retries would grow faster than the limit that holds them back.
      */
     private Mono<Void> probes() {
-        Mono<?> probe = extendDeadline()
-                .subscribeOn(client.sessionTimers())
+        Mono<Long> probe = renew().subscribeOn(client.sessionTimers())
                 .take(timeout, client.sessionTimers())
                 .onErrorComplete(RecipeClient::mayPass);
         return client.probesDue()
@@ -219,15 +217,6 @@ final class Session {
 
     /** Returns the index up to which all grants are known. */
     private Mono<Long> renew() {
-        return extendDeadline()
-                .doOnNext(answer -> answer.held().stream()
-                        .filter(grant -> !SessionLeases.isRevocation(grant))
-                        .forEach(leases::granted))
-                .map(SessionRules.Renewed::index);
-    }
-
-    /** Sends a renewal; empty if the session is lost. */
-    private Mono<SessionRules.Renewed> extendDeadline() {
         return Mono.defer(() -> {
             if (!isLive()) {
                 lapsed();
@@ -237,7 +226,7 @@ final class Session {
             List<Lease> held = leases.all().stream().filter(Lease::isHeld).toList();
             return client.submitUrgent(new SessionRules.Renew(id))
                     .doOnNext(answer -> renewed(sent, held, answer))
-                    .filter(answer -> !upkeep.isDisposed());
+                    .map(SessionRules.Renewed::index);
         });
     }
 
@@ -254,6 +243,9 @@ final class Session {
             deadline.renewed(sent);
             lateAnswerCount.updateAndGet(count -> isLate() ? Math.min(count + 1, MOST_CONFIRMATIONS) : 0);
             client.yieldToRenewals(isLate());
+            answer.held().stream()
+                    .filter(grant -> !SessionLeases.isRevocation(grant))
+                    .forEach(leases::granted);
         }
     }
 

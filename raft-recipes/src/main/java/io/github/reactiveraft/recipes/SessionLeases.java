@@ -6,6 +6,8 @@ import io.github.reactiveraft.recipes.MessageTypes.Numeric;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,6 +28,9 @@ final class SessionLeases {
 
     /** Those that wait or hold, oldest first. Any other claim of this session is left over, and is released. */
     private final Map<Long, Lease> leases = new LinkedHashMap<>();
+
+    /** The claims whose release is under way. Each renewal still lists them, and must not queue a further release. */
+    private final Set<Long> releasing = ConcurrentHashMap.newKeySet();
 
     private long lastClaim;
 
@@ -77,7 +82,9 @@ final class SessionLeases {
         if (grant.claim() == ClaimRules.Granted.WHOLE_SESSION) {
             session.lose("an operator has revoked it");
         } else if (lease == null) {
-            release(grant.claim()).subscribe();
+            if (!releasing.contains(grant.claim())) {
+                release(grant.claim()).subscribe();
+            }
         } else if (isRevocation(grant)) {
             LOG.warn("session={} has lost {}: an operator has revoked it", id.index(), lease);
             lease.revoke();
@@ -98,7 +105,9 @@ final class SessionLeases {
     /** Never fails. */
     Mono<Void> release(long claim) {
         forget(claim);
-        return session.orByExpiry(session.insist(new ClaimRules.Release(id, claim)));
+        return session.orByExpiry(session.insist(new ClaimRules.Release(id, claim)))
+                .doFirst(() -> releasing.add(claim))
+                .doFinally(signal -> releasing.remove(claim));
     }
 
     /**

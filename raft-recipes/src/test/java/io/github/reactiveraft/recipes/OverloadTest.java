@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -113,19 +114,42 @@ class OverloadTest {
                 .verifyComplete();
     }
 
-    @SuppressWarnings("unchecked")
+    @Test
+    void renewalsDoNotRepeatAReleaseThatIsUnderWay(RaftClusters clusters) {
+        cluster = clusters.simulated(RecipeMachine::new, spec -> spec.nodes(1));
+        List<Object> releases = new ArrayList<>();
+        var client = delayed(command -> {
+            if (!(command instanceof ClaimRules.Release)) {
+                return Mono.empty();
+            }
+            releases.add(command);
+            return Mono.delay(TIMEOUT, cluster.scheduler());
+        });
+        Recipes recipes = Recipes.over(client, TIMEOUT, cluster.scheduler());
+
+        recipes.lock("lock").guard(Mono.just(1)).subscribe();
+        cluster.advance(TIMEOUT.multipliedBy(2));
+
+        assertThat(releases).hasSize(1);
+    }
+
     private RaftClient<RecipeMessage, RecipeMessage, RecipeMessage> slow(Supplier<Duration> timeEach) {
-        RaftClient<RecipeMessage, RecipeMessage, RecipeMessage> client = cluster.backgroundClient("c");
         Mono<Long> turn = Mono.defer(() -> {
             Duration now = cluster.elapsed();
             busyUntil = (busyUntil.compareTo(now) < 0 ? now : busyUntil).plus(timeEach.get());
             return Mono.delay(busyUntil.minus(now), cluster.scheduler());
         });
+        return delayed(command -> turn);
+    }
+
+    @SuppressWarnings("unchecked")
+    private RaftClient<RecipeMessage, RecipeMessage, RecipeMessage> delayed(Function<Object, Mono<Long>> delay) {
+        RaftClient<RecipeMessage, RecipeMessage, RecipeMessage> client = cluster.backgroundClient("c");
         return (RaftClient<RecipeMessage, RecipeMessage, RecipeMessage>) Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {RaftClient.class}, (proxy, method, arguments) -> {
                     Object result = method.invoke(client, arguments);
                     return method.getName().equals("submit")
-                            ? turn.then((Mono<?>) result).cache()
+                            ? delay.apply(arguments[0]).then((Mono<?>) result).cache()
                             : result;
                 });
     }
