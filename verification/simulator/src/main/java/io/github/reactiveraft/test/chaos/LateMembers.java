@@ -2,6 +2,7 @@ package io.github.reactiveraft.test.chaos;
 
 import io.github.reactiveraft.api.Diagnosis;
 import io.github.reactiveraft.api.RaftNode;
+import io.github.reactiveraft.api.RaftStatus;
 import io.github.reactiveraft.api.StorageHealth;
 import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.core.protocol.Quorum;
@@ -53,16 +54,20 @@ final class LateMembers {
             if (running != null && isVoter(node) && !isLost(node)) {
                 Diagnosis found = running.diagnosis();
                 Finding.requireWording(
-                        !running.health().isReady() && isTrue(found),
+                        !running.health().isReady() && isTrue(found, running.status()),
                         () -> running.id() + " does not say that late or damaged members leave no majority: "
                                 + running.health().readiness() + ", " + found);
             }
         }
     }
 
-    private boolean isTrue(Diagnosis found) {
+    private boolean isTrue(Diagnosis found, RaftStatus reporter) {
+        // Only the log says which directories were admitted. Without it, a wiped member looks like a late one.
+        boolean hasLostItsLog = reporter.storage() == StorageHealth.DAMAGED && reporter.lastIndex() == 0;
         IntPredicate hasCause = switch (found.cause()) {
-            case NOT_ADDED -> this::isLate;
+            case NOT_ADDED -> node -> isLate(node) || (hasLostItsLog && isLost(node));
+            case OTHER_CLUSTER ->
+                node -> namesEarlyDamage(found, node) || namesEarlyDamage(found, cluster.number(reporter.node()));
             case LOG_DAMAGED -> this::isSpoiled;
             // A damaged member claims the entries that it may have lost, and starts no election.
             case VOTE_DENIED -> node -> isSpoiled(node) && isMajoritySpoiled();
@@ -71,6 +76,12 @@ final class LateMembers {
         };
         return !found.members().isEmpty()
                 && found.members().stream().mapToInt(cluster::number).allMatch(hasCause);
+    }
+
+    private boolean namesEarlyDamage(Diagnosis found, int node) {
+        return isLate(node)
+                && isSpoiled(node)
+                && found.sentence().contains("the log of " + cluster.id(node) + " was damaged");
     }
 
     /** Between the first election and the first commit, each member is late that has not stored the cluster's id. */

@@ -30,7 +30,7 @@ public final class PeerMismatch {
                     ? new Refused(
                             Reason.CLUSTER,
                             node + " belongs to cluster " + told.cluster() + ", and " + view.self()
-                                    + " to one without an id")
+                                    + " to one without an id" + (view.isRecovering() ? orDamaged(view.self()) : ""))
                     : view.isEmpty() ? null : refusal;
         }
         if (told.isBoundTo(own)) {
@@ -44,8 +44,11 @@ public final class PeerMismatch {
         }
         if (told.isBound() || (told.hasData() && refusal != null)) {
             String other = told.isBound() ? "cluster " + told.cluster() : "a cluster without an id";
+            boolean mayBeDamaged = !told.isBound() && view.membership().dataOf(node) == 0;
             return new Refused(
-                    Reason.CLUSTER, node + " belongs to " + other + ", and " + view.self() + " to cluster " + own);
+                    Reason.CLUSTER,
+                    node + " belongs to " + other + ", and " + view.self() + " to cluster " + own
+                            + (mayBeDamaged ? orDamaged(node) : ""));
         }
         if (refusal == null) {
             return null;
@@ -54,5 +57,10 @@ public final class PeerMismatch {
                 ? new Refused(Reason.SENDER, node + " is empty, and no leader has admitted it yet")
                 : new Refused(
                         Reason.INCARNATION, node + " lost its data, or was started in another directory: it is empty");
+    }
+
+    /** A log that is damaged before it has the cluster's id cannot be told from the log of a cluster without one. */
+    private static String orDamaged(NodeId node) {
+        return "; or the log of " + node + " was damaged before its first admission";
     }
 }
