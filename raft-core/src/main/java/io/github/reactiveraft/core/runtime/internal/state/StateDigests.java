@@ -101,6 +101,8 @@ public final class StateDigests<R> {
         check.onApplied(entries.term(index), index, isExecuted);
         hasState |= isExecuted;
         if (!hasState && index % every != 0) {
+            // The entry may have opened a session, so the state is no longer the one after the entry that was noted.
+            last = null;
             return false;
         }
         lastIndex = index;
@@ -199,8 +201,7 @@ public final class StateDigests<R> {
             digesting.succeeded();
             return new Digest(entry.index(), true, value.value());
         } catch (Throwable thrown) {
-            // Before the first command, entries are applied without a note, so this one may not stay the last.
-            last = hasState ? applied : null;
+            last = applied;
             digesting.failed(
                     "has no digest of its state, and cannot tell whether it is that of the others: correct "
                             + culprit + ", which has thrown "

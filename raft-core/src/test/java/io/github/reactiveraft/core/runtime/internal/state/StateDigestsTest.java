@@ -1,12 +1,16 @@
 package io.github.reactiveraft.core.runtime.internal.state;
 
+import static io.github.reactiveraft.core.runtime.Words.N1;
 import static io.github.reactiveraft.core.runtime.Words.entries;
+import static io.github.reactiveraft.core.runtime.Words.members;
 import static io.github.reactiveraft.core.runtime.Words.noop;
 import static io.github.reactiveraft.core.runtime.Words.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.reactiveraft.api.ApplyContext;
 import io.github.reactiveraft.api.Codec;
+import io.github.reactiveraft.api.model.EntryBatch;
+import io.github.reactiveraft.api.model.Proposal;
 import io.github.reactiveraft.api.model.RaftRequest.GetDigest;
 import io.github.reactiveraft.api.model.RaftResponse.Digest;
 import io.github.reactiveraft.core.runtime.Adder;
@@ -148,6 +152,20 @@ class StateDigestsTest extends ApplierFixture {
 
         assertThat(failures).isEmpty();
         assertThat(knownUpTo(8)).containsExactly(8L);
+    }
+
+    /** It would be labelled with the earlier entry, and differ from the digest that the peers took there. */
+    @Test
+    void noneIsTakenLateForAnEntryBeforeTheFirstCommand() {
+        bench.digestEntryCount = 2;
+        tail.append(noop(1));
+        tail.append(EntryBatch.encode(2, 7, 2_000, List.of(Proposal.membership(members(N1)))));
+        tail.append(noop(3));
+
+        following(new Told()).commit(3);
+
+        assertThat(knownUpTo(3)).containsExactly(2L);
+        assertThat(digests.take()).isNull();
     }
 
     private void apply(Adder machine, long upTo) {
