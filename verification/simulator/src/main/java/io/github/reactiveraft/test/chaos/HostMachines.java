@@ -240,6 +240,12 @@ final class HostMachines implements SimHosts.Listener {
                 .allMatch(known -> known != null && isWanted.test(known));
     }
 
+    /** Two kinds of damage may together leave a file that meets the known limit {@code WHOLE_FILE_UNREADABLE}. */
+    private boolean explains(SimDisk disk, StorageException.Reason reason) {
+        return allowedFailures.contains(new AllowedFailure(disk, reason))
+                || (reason == StorageException.Reason.IO && DiskDamage.hasUnreadableSegment(disk.disk()));
+    }
+
     @Override
     public void onFailure(NodeId id, @Nullable GroupId group, Throwable cause) {
         SimHost host = cluster.host(id.value());
@@ -248,7 +254,7 @@ final class HostMachines implements SimHosts.Listener {
         boolean isExplained = log.checks().isLost(id)
                 || Stream.iterate(cause, Objects::nonNull, Throwable::getCause)
                         .anyMatch(each -> each instanceof StorageException storage
-                                ? disk != null && allowedFailures.contains(new AllowedFailure(disk, storage.reason()))
+                                ? disk != null && explains(disk, storage.reason())
                                 : group != null && BUG.equals(each.getMessage()));
         if (!isExplained) {
             cluster.simulation()

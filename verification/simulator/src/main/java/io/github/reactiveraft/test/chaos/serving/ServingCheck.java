@@ -152,9 +152,13 @@ public final class ServingCheck<C, Q, R> {
             return Optional.of(
                     Finding.wording(describe(member.id() + " claims to be well, but fails with " + failure)));
         }
-        boolean namesConnection = Stream.concat(diagnosis.members().stream(), Stream.of(leader))
-                .anyMatch(peer ->
-                        !isConnected(member.id(), peer) && diagnosis.sentence().contains(peer.value()));
+        // An added member that has no log yet does not know the others by name.
+        boolean namesLeader =
+                member.status().lastIndex() == 0 && diagnosis.sentence().contains("check that the leader can reach it");
+        boolean namesConnection = namesLeader
+                || Stream.concat(diagnosis.members().stream(), Stream.of(leader))
+                        .anyMatch(peer -> !isConnected(member.id(), peer)
+                                && diagnosis.sentence().contains(peer.value()));
         // A node that no leader has admitted yet does not know who leads.
         return isSound.test(member.id())
                         && diagnosis.cause() != Diagnosis.Cause.NOT_ADDED
