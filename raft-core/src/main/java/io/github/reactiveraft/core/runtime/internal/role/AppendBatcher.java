@@ -36,6 +36,9 @@ final class AppendBatcher {
     /** Whether the last request had no room for all entries that were there. */
     private boolean wasFull;
 
+    /** Whether it had as many entries as a request may have, so that its bytes cannot grow. */
+    private boolean hadMostEntries;
+
     /** @param wake runs when a batch has become due without an answer */
     AppendBatcher(
             LeaderContext leadership,
@@ -61,7 +64,8 @@ final class AppendBatcher {
 
     /**
      * Whether another request may be sent. With a backlog, more than {@code freeCount} are under way only once they
-     * have their largest size, which a narrow link never allows.
+     * have their largest size, which a narrow link never allows. Requests that their number of entries keeps small may
+     * share the bytes that so many would have.
      */
     private boolean hasRoom() {
         if (size.isFullWith(progress.inFlightCount())) {
@@ -71,7 +75,10 @@ final class AppendBatcher {
             return true;
         }
         pacing.latency(size.shortestNanos());
-        return wasFull ? size.isLargest() : pacing.isDue(progress.inFlightCount(), wake);
+        if (!wasFull) {
+            return pacing.isDue(progress.inFlightCount(), wake);
+        }
+        return size.isLargest() || (hadMostEntries && progress.inFlightBytes() < (long) freeCount * size.bytes());
     }
 
     /** Builds one batch for each that the subscriber requests, and completes when none is due. */
@@ -110,6 +117,7 @@ final class AppendBatcher {
             throttle.spend(append.request().entries());
         }
         wasFull = append.request().verifiedIndex() < leadership.view().log().lastIndex();
+        hadMostEntries = append.request().entries().count() == limits.batchEntryCount();
         pacing.sent();
         sink.next(append);
     }

@@ -41,6 +41,17 @@ class ReplicationPipelineTest extends PipelineFixture {
                 .verify(Bench.TIMEOUT);
     }
 
+    /** Their bytes never grow to the largest size, which otherwise opens the whole window. */
+    @Test
+    void batchesThatAreSmallByTheirCountFillTheWindow() {
+        bench.limits = RaftLimits.defaults().withBatch(2, 256 * 1024).withWindow(32, 1024 * 1024);
+        log(1, 200);
+
+        agreed(1);
+
+        assertThat(open()).isEqualTo(32);
+    }
+
     @Test
     void everyAnswerComesOutRawWithWhatItsRequestSpokeAbout() {
         log(1, 10);
