@@ -52,7 +52,17 @@ class ChaosSliceTest {
 
     @Tag("sweep")
     @ParameterizedTest(name = "seed {0}")
-    @ValueSource(longs = {27_013_200_270L, 27_013_200_359L, 27_013_201_054L, 27_013_201_466L, 27_013_202_636L})
+    @ValueSource(
+            longs = {
+                27_013_200_270L,
+                27_013_200_359L,
+                27_013_201_054L,
+                27_013_201_466L,
+                27_013_202_636L,
+                27_010_880_058L,
+                27_010_880_354L,
+                27_010_890_430L
+            })
     void wholeRunsThatHaveOnceRaisedAnAlarm(long seed) {
         ChaosReport report = ChaosRun.of(ChaosPlan.of(seed), "replay " + seed);
 

@@ -2,6 +2,7 @@ package io.github.reactiveraft.core.runtime.internal.diagnosis;
 
 import io.github.reactiveraft.api.Health.Readiness;
 import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.Role;
 import io.github.reactiveraft.api.internal.FailureReason;
 import io.github.reactiveraft.api.internal.compat.ReleasedTexts;
 import io.github.reactiveraft.api.model.RaftResponse.Refused;
@@ -147,8 +148,9 @@ final class PeerProblems {
                     "ask %s for the reason, and check the device");
         }
         Status status = contact.status();
-        // A member with newer entries would have started an election by then.
-        return facts.isElectionOverdue() && contact.isDenying() && status != null && status.leader() == null
+        // A member with newer entries would have started an election by then, unless others deny it their votes too.
+        boolean isPassive = status != null && status.leader() == null && status.role() != Role.PRE_CANDIDATE;
+        return facts.isElectionOverdue() && contact.isDenying() && isPassive
                 ? problem(
                         ProblemCode.VOTE_DENIED,
                         "claims newer entries than this node without starting an election",
