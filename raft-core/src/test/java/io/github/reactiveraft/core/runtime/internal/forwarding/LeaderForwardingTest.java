@@ -286,6 +286,18 @@ class LeaderForwardingTest {
     }
 
     @Test
+    void refusalOfARepeatedCommandLeavesTheOutcomeUnknown() {
+        bench.carriesMessages = true;
+        hear(forwarding().submit(N2, new Ticket(7, 1, 0), Bytes.of(new byte[1_000]), () -> true));
+        bench.passMillis(1_000);
+        bench.n2.last().answer(ForwardedAnswers.done(Bytes.empty()));
+
+        bench.n2.last().answer(ForwardedAnswers.failed(new NotLeader(N2, N3)));
+
+        assertThat(heard).singleElement().isInstanceOf(OutcomeUnknown.class);
+    }
+
+    @Test
     void nothingIsSentAgainOverAReliableTransport() {
         bench.n2.isReliable = true;
         LeaderForwarding forwarding = forwarding();
