@@ -232,7 +232,7 @@ final class Session {
 
     private void renewed(SessionDeadline.Moment sent, List<Lease> heldBefore, SessionRules.Renewed answer) {
         // Before the deadline moves, or a revoked lease would be trusted for longer than the cluster waits.
-        answer.held().stream().filter(SessionLeases::isRevocation).forEach(leases::granted);
+        answer.held().stream().filter(SessionLeases::isRevocation).forEach(leases::listed);
         Set<Long> confirmed =
                 answer.held().stream().map(ClaimRules.Granted::claim).collect(Collectors.toSet());
         if (!answer.isLive()) {
@@ -245,7 +245,7 @@ final class Session {
             client.yieldToRenewals(isLate());
             answer.held().stream()
                     .filter(grant -> !SessionLeases.isRevocation(grant))
-                    .forEach(leases::granted);
+                    .forEach(leases::listed);
         }
     }
 

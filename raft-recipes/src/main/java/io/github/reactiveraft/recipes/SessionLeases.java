@@ -29,7 +29,7 @@ final class SessionLeases {
     /** Those that wait or hold, oldest first. Any other claim of this session is left over, and is released. */
     private final Map<Long, Lease> leases = new LinkedHashMap<>();
 
-    /** The claims whose release is under way. Each renewal still lists them, and must not queue a further release. */
+    /** The claims whose release is under way. */
     private final Set<Long> releasing = ConcurrentHashMap.newKeySet();
 
     private long lastClaim;
@@ -74,6 +74,13 @@ final class SessionLeases {
                 .then();
     }
 
+    /** A grant that a renewal lists. Each one does so until the release has run, and must not queue another. */
+    void listed(ClaimRules.Granted grant) {
+        if (!releasing.contains(grant.claim())) {
+            granted(grant);
+        }
+    }
+
     void granted(ClaimRules.Granted grant) {
         Lease lease;
         synchronized (this) {
@@ -82,9 +89,7 @@ final class SessionLeases {
         if (grant.claim() == ClaimRules.Granted.WHOLE_SESSION) {
             session.lose("an operator has revoked it");
         } else if (lease == null) {
-            if (!releasing.contains(grant.claim())) {
-                release(grant.claim()).subscribe();
-            }
+            release(grant.claim()).subscribe();
         } else if (isRevocation(grant)) {
             LOG.warn("session={} has lost {}: an operator has revoked it", id.index(), lease);
             lease.revoke();
