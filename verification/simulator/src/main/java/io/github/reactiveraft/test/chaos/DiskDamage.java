@@ -8,6 +8,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
@@ -129,18 +130,18 @@ final class DiskDamage {
         return Math.toIntExact((disk.size(file) + CrashDisk.SECTOR_BYTES - 1) / CrashDisk.SECTOR_BYTES);
     }
 
-    /** Whether a log file consists of a single sector, which is bad. Its reads use up a fault that waits for one. */
-    static boolean hasUnreadableSegment(CrashDisk disk) {
+    /** A log file that consists of a single sector, which is bad. Its reads use up a fault that waits for one. */
+    static Optional<String> unreadableSegment(CrashDisk disk) {
         for (String segment : segments(disk)) {
             try (DiskFile file = disk.open(segment, false)) {
                 if (sectorCount(disk, segment) == 1) {
                     file.read(0, ByteBuffer.allocate(1));
                 }
             } catch (IOException badSector) {
-                return true;
+                return Optional.of(segment);
             }
         }
-        return false;
+        return Optional.empty();
     }
 
     static List<String> segments(CrashDisk disk) {

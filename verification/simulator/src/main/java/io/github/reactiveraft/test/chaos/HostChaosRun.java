@@ -184,7 +184,7 @@ final class HostChaosRun {
     private Finding notConverged(String what) {
         boolean hasUnreadableFile = cluster.hosts().stream()
                 .flatMap(host -> machines.logs(host).values().stream())
-                .anyMatch(log -> DiskDamage.hasUnreadableSegment(log.disk()));
+                .anyMatch(log -> DiskDamage.unreadableSegment(log.disk()).isPresent());
         if (hasUnreadableFile) {
             return Finding.progress(what).expectedAs(KnownLimit.WHOLE_FILE_UNREADABLE);
         }

@@ -241,9 +241,12 @@ final class HostMachines implements SimHosts.Listener {
     }
 
     /** Two kinds of damage may together leave a file that meets the known limit {@code WHOLE_FILE_UNREADABLE}. */
-    private boolean explains(SimDisk disk, StorageException.Reason reason) {
-        return allowedFailures.contains(new AllowedFailure(disk, reason))
-                || (reason == StorageException.Reason.IO && DiskDamage.hasUnreadableSegment(disk.disk()));
+    private boolean explains(SimDisk disk, StorageException failure) {
+        return allowedFailures.contains(new AllowedFailure(disk, failure.reason()))
+                || (failure.reason() == StorageException.Reason.IO
+                        && DiskDamage.unreadableSegment(disk.disk())
+                                .filter(segment -> failure.toString().contains(segment))
+                                .isPresent());
     }
 
     @Override
@@ -254,7 +257,7 @@ final class HostMachines implements SimHosts.Listener {
         boolean isExplained = log.checks().isLost(id)
                 || Stream.iterate(cause, Objects::nonNull, Throwable::getCause)
                         .anyMatch(each -> each instanceof StorageException storage
-                                ? disk != null && explains(disk, storage.reason())
+                                ? disk != null && explains(disk, storage)
                                 : group != null && BUG.equals(each.getMessage()));
         if (!isExplained) {
             cluster.simulation()

@@ -153,8 +153,9 @@ public final class ServingCheck<C, Q, R> {
                     Finding.wording(describe(member.id() + " claims to be well, but fails with " + failure)));
         }
         // An added member that has no log yet does not know the others by name.
-        boolean namesLeader =
-                member.status().lastIndex() == 0 && diagnosis.sentence().contains("check that the leader can reach it");
+        boolean namesLeader = member.status().lastIndex() == 0
+                && !network.canCall(leader, member.id())
+                && diagnosis.sentence().contains("check that the leader can reach it");
         boolean namesConnection = namesLeader
                 || Stream.concat(diagnosis.members().stream(), Stream.of(leader))
                         .anyMatch(peer -> !isConnected(member.id(), peer)
