@@ -1,5 +1,6 @@
 package io.github.reactiveraft.recipes;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.reactiveraft.api.RaftClient;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -133,6 +135,39 @@ class OverloadTest {
         assertThat(releases).hasSize(1);
     }
 
+    @Test
+    void claimThatIsOvertakenByItsReleaseIsReleasedAgainAtOnce(RaftClusters clusters) {
+        cluster = clusters.simulated(RecipeMachine::new, spec -> spec.nodes(1));
+        Duration step = Duration.ofMillis(200);
+        var client = intercepted((command, answer) -> {
+            if (command instanceof ClaimRules.Acquire) {
+                return Mono.delay(step, cluster.scheduler()).then(answer).cache();
+            }
+            return command instanceof ClaimRules.Release
+                    ? answer.delayElement(step.multipliedBy(5), cluster.scheduler())
+                    : answer;
+        });
+        Duration longTimeout = Duration.ofMinutes(10);
+        Recipes impatient = Recipes.over(client, longTimeout, cluster.scheduler());
+        Recipes other = Recipes.over(cluster.backgroundClient("other"), longTimeout, cluster.scheduler());
+        cluster.drive(impatient.lock("keeps the session").acquire()).block();
+        Lease first = cluster.drive(other.lock("lock").acquire()).single().block();
+
+        impatient
+                .lock("lock")
+                .acquire()
+                .take(step.dividedBy(2), cluster.scheduler())
+                .subscribe();
+        cluster.advance(step.multipliedBy(2));
+        Duration begin = cluster.elapsed();
+
+        StepVerifier.create(cluster.drive(
+                        requireNonNull(first).release().then(other.lock("lock").acquire())))
+                .expectNextCount(1)
+                .verifyComplete();
+        assertThat(cluster.elapsed().minus(begin)).isLessThan(TIMEOUT);
+    }
+
     private RaftClient<RecipeMessage, RecipeMessage, RecipeMessage> slow(Supplier<Duration> timeEach) {
         Mono<Long> turn = Mono.defer(() -> {
             Duration now = cluster.elapsed();
@@ -142,15 +177,19 @@ class OverloadTest {
         return delayed(command -> turn);
     }
 
-    @SuppressWarnings("unchecked")
     private RaftClient<RecipeMessage, RecipeMessage, RecipeMessage> delayed(Function<Object, Mono<Long>> delay) {
+        return intercepted(
+                (command, answer) -> delay.apply(command).then(answer).cache());
+    }
+
+    @SuppressWarnings("unchecked")
+    private RaftClient<RecipeMessage, RecipeMessage, RecipeMessage> intercepted(
+            BiFunction<Object, Mono<?>, Mono<?>> submit) {
         RaftClient<RecipeMessage, RecipeMessage, RecipeMessage> client = cluster.backgroundClient("c");
         return (RaftClient<RecipeMessage, RecipeMessage, RecipeMessage>) Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {RaftClient.class}, (proxy, method, arguments) -> {
                     Object result = method.invoke(client, arguments);
-                    return method.getName().equals("submit")
-                            ? delay.apply(arguments[0]).then((Mono<?>) result).cache()
-                            : result;
+                    return method.getName().equals("submit") ? submit.apply(arguments[0], (Mono<?>) result) : result;
                 });
     }
 }
