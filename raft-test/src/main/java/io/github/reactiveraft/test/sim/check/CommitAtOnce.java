@@ -3,6 +3,7 @@ package io.github.reactiveraft.test.sim.check;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.Role;
 import io.github.reactiveraft.api.model.Incarnation;
+import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.api.model.RaftResponse.Appended;
 import io.github.reactiveraft.core.protocol.Event;
 import io.github.reactiveraft.core.protocol.Event.AppendAnswered;
@@ -26,10 +27,18 @@ public final class CommitAtOnce {
         private final long epoch;
         private final SortedMap<NodeId, Incarnation> met;
         private final SortedMap<NodeId, Match> matches = new TreeMap<>();
+        private Membership membership;
 
-        Leadership(long epoch, SortedMap<NodeId, Incarnation> met) {
+        Leadership(long epoch, SortedMap<NodeId, Incarnation> met, Membership membership) {
             this.epoch = epoch;
             this.met = met;
+            this.membership = membership;
+        }
+
+        /** A voter whose directory is taken away, as after the loss of its disk, no longer holds what it has said. */
+        void use(Membership next) {
+            matches.keySet().removeIf(node -> membership.dataOf(node) != 0 && next.dataOf(node) == 0);
+            membership = next;
         }
     }
 
@@ -52,9 +61,10 @@ public final class CommitAtOnce {
         }
         Leadership leadership = leaderships.get(node);
         if (leadership == null || leadership.epoch != view.epoch()) {
-            leadership = new Leadership(view.epoch(), disk.hardState().incarnations());
+            leadership = new Leadership(view.epoch(), disk.hardState().incarnations(), view.membership());
             leaderships.put(node, leadership);
         }
+        leadership.use(view.membership());
         if (event instanceof AppendAnswered answer) {
             note(leadership, answer, view);
         }

@@ -22,6 +22,7 @@ import io.github.reactiveraft.api.model.TermRun;
 import io.github.reactiveraft.core.protocol.Event;
 import io.github.reactiveraft.core.protocol.Event.AppendAnswered;
 import io.github.reactiveraft.core.protocol.LogTerms;
+import io.github.reactiveraft.core.protocol.MembershipSteps;
 import io.github.reactiveraft.core.protocol.RaftView;
 import java.util.List;
 import java.util.SortedMap;
@@ -37,6 +38,7 @@ class CommitAtOnceTest {
     private final CommitAtOnce rule = new CommitAtOnce();
     private final SortedMap<NodeId, Incarnation> inMemory = new TreeMap<>();
     private final SafetyChecks disks = new SafetyChecks(VOTERS.voters());
+    private Membership membership = VOTERS;
 
     CommitAtOnceTest() {
         SortedMap<NodeId, Incarnation> met = new TreeMap<>();
@@ -63,7 +65,7 @@ class CommitAtOnceTest {
                 epoch,
                 TERM,
                 N1,
-                VOTERS,
+                membership,
                 log,
                 durableIndex,
                 commitIndex,
@@ -93,6 +95,17 @@ class CommitAtOnceTest {
         assertThatExceptionOfType(Violation.class)
                 .isThrownBy(() -> step(answer(N2, 20, 1), TERM, 3, 1))
                 .withMessageStartingWith("What a majority holds is committed at once");
+    }
+
+    @Test
+    void answerOfADirectoryCountsUntilThatIsTakenAway() {
+        membership = MembershipSteps.withMember(VOTERS, N2, member -> member.withData(20));
+        step(answer(N2, 20, 3), TERM, 1, 1);
+        assertThatExceptionOfType(Violation.class).isThrownBy(() -> step(new Event.ReadsAsked(), TERM, 3, 1));
+
+        membership = VOTERS;
+
+        assertThatCode(() -> step(new Event.ReadsAsked(), TERM, 3, 1)).doesNotThrowAnyException();
     }
 
     @Test
