@@ -37,10 +37,11 @@ class LockUnderOverloadTest {
     record Overload(long seed, Place place, int bytesPerSecond, int bytes, int factor, Duration patience, int retries) {
         static Overload of(long seed) {
             SplittableRandom random = new SplittableRandom(seed);
+            List<Place> places = List.of(Place.values());
             int bytesPerSecond = 30_000 << random.nextInt(5);
             return new Overload(
                     seed,
-                    Place.values()[random.nextInt(Place.values().length)],
+                    places.get(random.nextInt(places.size())),
                     bytesPerSecond,
                     bytesPerSecond / random.nextInt(5, 40),
                     random.nextInt(2, 6),
