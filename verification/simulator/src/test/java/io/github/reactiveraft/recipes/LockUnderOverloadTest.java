@@ -34,7 +34,7 @@ class LockUnderOverloadTest {
         REMOTE
     }
 
-    record Overload(long seed, Place place, int bytesPerSecond, int bytes, int factor, Duration patience, int retries) {
+    record Overload(long seed, Place place, int bytesPerSecond, int bytes, int factor, Duration timeout, int retries) {
         static Overload of(long seed) {
             SplittableRandom random = new SplittableRandom(seed);
             List<Place> places = List.of(Place.values());
@@ -82,7 +82,7 @@ class LockUnderOverloadTest {
         Mono<Boolean> isAnswered = recipes.map("prices", Codec.utf8())
                 .put("key", "x".repeat(overload.bytes()))
                 .thenReturn(true)
-                .timeout(overload.patience(), timers)
+                .timeout(overload.timeout(), timers)
                 .retry(overload.retries())
                 .onErrorReturn(TimeoutException.class, false);
         int callsPerSecond = overload.factor() * overload.bytesPerSecond() / overload.bytes();
