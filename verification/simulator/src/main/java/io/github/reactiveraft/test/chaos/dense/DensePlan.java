@@ -97,6 +97,16 @@ public record DensePlan(
         return sessions.timeout().compareTo(CALM.plus(DISTURBED)) < 0;
     }
 
+    /**
+     * How long so many commands may take because the network reorders. A follower then rejects most requests of a
+     * window, so only one batch is sure to arrive in two round trips: one for the probe, and one for the window.
+     */
+    Duration timeForReordered(int commandCount) {
+        return carriage == NetworkModel.Carriage.PACKETS
+                ? roundTrip.multipliedBy(2L * commandCount / limits.batchEntryCount())
+                : Duration.ZERO;
+    }
+
     void describe(ClusterSpec spec) {
         spec.nodes(memberCount)
                 .seed(seed)

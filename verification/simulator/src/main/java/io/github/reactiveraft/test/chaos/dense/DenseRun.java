@@ -12,6 +12,8 @@ import io.github.reactiveraft.test.sim.SimMachines;
 import io.github.reactiveraft.test.sim.SimNetwork;
 import io.github.reactiveraft.test.sim.Simulation;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -132,9 +134,12 @@ public final class DenseRun {
 
     private void settle(Disposable disturbing) {
         await(() -> disturbing.isDisposed() ? Optional.empty() : Optional.of("A member does not stop"));
-        await(() -> Optional.of(processes.waiting())
-                .filter(some -> !some.isEmpty())
-                .map(some -> "Calls do not end: " + some));
+        Duration limit = Collections.max(List.of(LIMIT, plan.timeForReordered(processes.openCount())));
+        await(
+                limit,
+                () -> Optional.of(processes.waiting())
+                        .filter(some -> !some.isEmpty())
+                        .map(some -> "Calls do not end: " + some));
         requireService("The cluster");
         Duration repairAt = simulation.elapsed().plus(LIMIT.dividedBy(4));
         while (!plan.isExtreme()
@@ -179,15 +184,19 @@ public final class DenseRun {
         await(() -> running.isDisposed() ? Optional.empty() : Optional.of(complaint));
     }
 
-    /** With extreme limits it only gives the cluster time, because no progress is promised then. */
     private void await(Supplier<Optional<String>> obstacle) {
-        Duration end = simulation.elapsed().plus(plan.isExtreme() ? LIMIT.dividedBy(10) : LIMIT);
+        await(LIMIT, obstacle);
+    }
+
+    /** With extreme limits it only gives the cluster time, because no progress is promised then. */
+    private void await(Duration limit, Supplier<Optional<String>> obstacle) {
+        Duration end = simulation.elapsed().plus(plan.isExtreme() ? LIMIT.dividedBy(10) : limit);
         while (obstacle.get().isPresent() && simulation.elapsed().compareTo(end) < 0) {
             simulation.advance(LOOK);
         }
         Optional<String> left = obstacle.get();
         Finding.requireProgress(
-                left.isEmpty() || plan.isExtreme(), () -> left.orElseThrow() + ", after " + LIMIT + states());
+                left.isEmpty() || plan.isExtreme(), () -> left.orElseThrow() + ", after " + limit + states());
     }
 
     private String states() {

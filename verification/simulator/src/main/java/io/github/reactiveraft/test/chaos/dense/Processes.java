@@ -72,6 +72,10 @@ final class Processes {
         all().forEach(process -> process.end.tryEmitValue(true));
     }
 
+    int openCount() {
+        return all().mapToInt(process -> process.open.size()).sum();
+    }
+
     /** Names those with calls that have not ended. */
     List<String> waiting() {
         return all().filter(process -> process.open.size() > 0)
