@@ -88,6 +88,12 @@
             <scope>test</scope>
         </dependency>
         <dependency>
+            <!-- Some tests of raft-test that planted bugs name need it. -->
+            <groupId>io.github.reactiveraft</groupId>
+            <artifactId>raft-rocksdb</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
             <groupId>com.tngtech.archunit</groupId>
             <artifactId>archunit-junit5</artifactId>
             <scope>test</scope>
