@@ -224,6 +224,29 @@ class JournalDamageTest {
         }
     }
 
+    /** The record of the last sync proves a checkpoint too, but it is written only after the mark is deleted. */
+    @Test
+    void checkpointIsProvenAsSoonAsItsMarkIsDeleted() throws IOException {
+        SplittableRandom fate = new SplittableRandom(1);
+        int unmarkedCount = 0;
+        for (int cut = 0; cut < 200; cut++) {
+            JournalHost host = loaded(new JournalHost(1, 4 * RING_BYTES), 10);
+            JournalHost.Log log = host.logs.get(0);
+            host.lastOperation = host.operationCount + cut / 10;
+            log.storage().releaseBuffers();
+            host.journals = new CrashDisk();
+            host.restart(disk -> disk.crash(fate));
+            if (!log.disk.names("").contains(JournalMark.NAME)) {
+                unmarkedCount++;
+                String segment = Segment.inOrder(log.disk.names("")).get(0);
+                log.disk.flip(segment, positionOf(log.disk, segment, 10), 1);
+
+                assertThat(lostCount(log)).isOne();
+            }
+        }
+        assertThat(unmarkedCount).isBetween(1, 199);
+    }
+
     @Test
     void deletedMarkDoesNotLetAVoterForgetEntries() throws IOException {
         JournalHost host = crashed(6);

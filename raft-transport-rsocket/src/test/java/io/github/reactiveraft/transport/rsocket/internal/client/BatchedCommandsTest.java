@@ -16,6 +16,8 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
@@ -62,8 +64,14 @@ class BatchedCommandsTest {
         assertThat(gateway.tickets).doesNotContainNull();
     }
 
-    @Test
-    void commandWhoseLargeResultCannotBeFetchedKeepsItsTicket() {
+    /** The request itself is repeated after the first of these, and only the session repeats it after the second. */
+    static List<RaftException> refusals() {
+        return List.of(new RaftException.Overloaded("not now"), new Rejected("not you", null));
+    }
+
+    @ParameterizedTest
+    @MethodSource("refusals")
+    void commandWhoseLargeResultCannotBeFetchedKeepsItsTicket(RaftException refusal) {
         Sinks.Empty<Void> held = Sinks.empty();
         List<Long> sequencesOfLarge = new CopyOnWriteArrayList<>();
         gateway.submitting((ticket, command) -> {
@@ -72,9 +80,7 @@ class BatchedCommandsTest {
                 return held.asMono().thenReturn(command);
             }
             sequencesOfLarge.add(requireNonNull(ticket).sequence());
-            return sequencesOfLarge.size() == 2
-                    ? Mono.error(new RaftException.Overloaded("not now"))
-                    : Mono.just(Bytes.of(new byte[2 * 1024 * 1024]));
+            return sequencesOfLarge.size() == 2 ? Mono.error(refusal) : Mono.just(Bytes.of(new byte[2 * 1024 * 1024]));
         });
         RaftClient<String, String, String> client = clients.connect(TextClients.describe(peers.start("n1", gateway)));
 
