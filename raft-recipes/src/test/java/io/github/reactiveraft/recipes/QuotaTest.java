@@ -34,6 +34,19 @@ class QuotaTest extends RecipesFixture {
     }
 
     @Test
+    void aFullStateReplacesAValueOnlyWithOneThatIsNoLonger() {
+        ReplicatedMap<byte[]> map = first.recipes.map("m", Codec.bytes());
+        run(map.put("small", new byte[2]));
+        run(map.put("large", new byte[1 << 20]));
+        afterSetting(1, 1);
+
+        verify(map.put("small", new byte[3])).verifyError(RaftException.Rejected.class);
+        run(map.put("small", new byte[] {7, 7}));
+
+        assertThat(await(map.get("small")).value()).containsExactly(7, 7);
+    }
+
+    @Test
     void aSmallHeapDoesNotStopTheWritesOfTheCluster() {
         ReplicatedMap<byte[]> map = first.recipes.map("m", Codec.bytes());
         run(map.put("large", new byte[1 << 20]));

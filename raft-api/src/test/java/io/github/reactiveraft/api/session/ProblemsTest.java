@@ -46,6 +46,12 @@ class ProblemsTest {
     }
 
     @Test
+    void sentenceBeginsWithTheGroupOnlyIfAMemberReportsIt() {
+        assertThat(own(ProblemCode.BEHIND, "a", H1).sentenceWithGroup()).isEqualTo("Group a on h1: BEHIND a");
+        assertThat(outage("a").sentenceWithGroup()).isEqualTo("NO_LEADER a");
+    }
+
+    @Test
     void faultOfAMachineExplainsAllItsGroups() {
         assertThat(arranged(
                         own(ProblemCode.BEHIND, "b", H1),

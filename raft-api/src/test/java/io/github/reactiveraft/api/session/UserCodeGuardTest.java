@@ -177,6 +177,20 @@ class UserCodeGuardTest {
         assertThat(told).containsExactly(fatal, fatal, fatal);
     }
 
+    @Test
+    void publisherThatThrowsAfterItsSubscriptionIsCancelled() {
+        TestPublisher<Integer> source = TestPublisher.create();
+        Publisher<Integer> theirs = subscriber -> {
+            source.subscribe(subscriber);
+            throw fatal;
+        };
+
+        UserCodeGuard.from(theirs).subscribe(told::add, told::add);
+
+        source.assertCancelled();
+        assertThat(told).containsExactly(fatal);
+    }
+
     /** Reactor's operators fuse their queues, and the guard has none. */
     @Test
     void operatorsCanFollowAnySource() {

@@ -2,8 +2,10 @@ package io.github.reactiveraft.core.protocol;
 
 import static io.github.reactiveraft.core.protocol.Fixture.N2;
 import static io.github.reactiveraft.core.protocol.Fixture.N3;
+import static io.github.reactiveraft.core.protocol.Fixture.N4;
 import static io.github.reactiveraft.core.protocol.Fixture.noop;
 import static io.github.reactiveraft.core.protocol.Fixture.persist;
+import static io.github.reactiveraft.core.protocol.Fixture.requestVote;
 import static io.github.reactiveraft.core.protocol.IdentityFixture.OPTIONS;
 import static io.github.reactiveraft.core.protocol.IdentityFixture.OTHER;
 import static io.github.reactiveraft.core.protocol.IdentityFixture.OURS;
@@ -18,9 +20,11 @@ import static io.github.reactiveraft.core.protocol.IdentityFixture.hear;
 import static io.github.reactiveraft.core.protocol.IdentityFixture.member;
 import static io.github.reactiveraft.core.protocol.IdentityFixture.named;
 import static io.github.reactiveraft.core.protocol.IdentityFixture.proposing;
+import static io.github.reactiveraft.core.protocol.IdentityFixture.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.reactiveraft.api.Role;
+import io.github.reactiveraft.api.model.EntryId;
 import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.core.protocol.ClusterBindingState.Stage;
 import io.github.reactiveraft.core.protocol.Effect.Commit;
@@ -51,6 +55,19 @@ class ClusterBindingStateTest {
         Membership members = MembershipSteps.withMember(named(1, 2, 0), N3, member -> member.at("c:3"));
         assertThat(effects)
                 .containsExactly(persist(3, null, 0, first(1, OURS, members)), new EnterRole(Role.LEADER, 4));
+    }
+
+    @Test
+    void emptyNodeVotesOnlyForOneOfItsInitialMembers() {
+        RaftCore core = emptyNode(3, OPTIONS);
+        hear(core, N2, empty(3));
+        hear(core, N4, empty(4));
+
+        run(core, requestVote(1, N4, 1, EntryId.NONE));
+        assertThat(core.view().term()).isZero();
+
+        run(core, requestVote(2, N2, 1, EntryId.NONE));
+        assertThat(core.view().term()).isOne();
     }
 
     @Test

@@ -96,6 +96,18 @@ class KeyFiguresTest {
         assertThat(most(EXPIRED) + most("bytes table offers")).isZero();
     }
 
+    /** A key's row has the start of its retention where other rows have their expiry. */
+    @Test
+    void retainedKeyIsNoExpiredRow() {
+        ServiceClient client = ServiceClient.of(cluster.backgroundClient("buyer"), cluster.scheduler());
+        cluster.drive(client.submit(new Confirm(), "key")).block();
+        cluster.advance(Duration.ofSeconds(1));
+        cluster.drive(client.submit(new Fill())).block();
+
+        assertThat(most(RETAINED)).isPositive();
+        assertThat(most(EXPIRED)).isZero();
+    }
+
     private long most(String figure) {
         return machines.stream()
                 .mapToLong(machine -> machine.figures().getOrDefault(figure, 0L))

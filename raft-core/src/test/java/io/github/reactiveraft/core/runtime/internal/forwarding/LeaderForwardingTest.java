@@ -30,11 +30,13 @@ import io.github.reactiveraft.api.model.Ticket;
 import io.github.reactiveraft.core.runtime.Bench;
 import io.github.reactiveraft.core.runtime.ScriptedPeer;
 import io.github.reactiveraft.core.runtime.Words;
+import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.loop.StatusPublisher;
 import io.github.reactiveraft.core.runtime.internal.proposal.PendingTickets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -70,6 +72,20 @@ class LeaderForwardingTest {
                 .containsExactly(
                         new Forward(Forward.Kind.SUBMIT, COMMAND), new Forward(Forward.Kind.READ_INDEX, Bytes.empty()));
         assertThat(heard).containsExactly(RESULT, 5_000_000_000L);
+    }
+
+    /** Pings may wait behind forwarded commands, so that only these show that the connection works. */
+    @Test
+    void answerProvesTheConnectionToTheLeader() {
+        GroupContext group = bench.group();
+        BooleanSupplier isProven = group.oneWay().outgoingProof(N2);
+        LeaderForwarding forwarding = new LeaderForwarding(group, bench.transport(), publisher, Mono::subscribe);
+        hear(forwarding.submit(N2, null, COMMAND, () -> true));
+        assertThat(isProven.getAsBoolean()).isFalse();
+
+        bench.n2.last().answer(ForwardedAnswers.done(RESULT));
+
+        assertThat(isProven.getAsBoolean()).isTrue();
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.github.reactiveraft.core.runtime.internal.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.reactiveraft.api.Codecs;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -11,6 +12,16 @@ import org.junit.jupiter.api.Test;
 class TopicIndexTest {
 
     private static final int TOPIC_COUNT = 4;
+
+    @Test
+    void keepsNoTopicThatIsTooLongToBeWatched() {
+        TopicIndex<Long> index = new TopicIndex<>(length -> "t".repeat(Math.toIntExact(length)));
+
+        assertThat(index.add(0, WatchFixture.changes(1, Codecs.MAX_TOPIC_LENGTH)))
+                .hasSize(1);
+        assertThat(index.add(1, WatchFixture.changes(2, Codecs.MAX_TOPIC_LENGTH + 1)))
+                .isEmpty();
+    }
 
     @Test
     void findsWhatASearchOfAllKeptChangesFinds() {
