@@ -5,6 +5,7 @@ import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftLimits;
 import io.github.reactiveraft.api.RaftNode;
+import io.github.reactiveraft.api.Role;
 import io.github.reactiveraft.api.SessionPolicy;
 import io.github.reactiveraft.api.SnapshotPolicy;
 import io.github.reactiveraft.api.model.SnapshotAdoption;
@@ -93,6 +94,7 @@ record CrashScript(String name, ChaosPlan plan, List<Act> acts) {
                 new CrashScript("five members", plan(10, 5, 1_200, 1, 120), List.of()),
                 new CrashScript("the leader of two removes itself", plan(12, 2, 3_400, 1, 400), selfRemoval()),
                 new CrashScript("a former leader with the longest log", plan(13, 3, 4_400, 1, 8_000), longestLog()),
+                new CrashScript("the longest log has an old term", plan(14, 3, 5_400, 1, 8_000), oldTerm()),
                 // This seed has a state machine that blocks, see MachineKind.
                 new CrashScript("a snapshot overtakes a slow state machine", plan(16, 3, 2_600, 3, 100), overtaking()),
                 // These seeds have a state machine with files, see MachineKind.
@@ -152,24 +154,58 @@ record CrashScript(String name, ChaosPlan plan, List<Act> acts) {
     }
 
     /**
-     * A leader is cut off, and appends the sessions of new clients, who give up before they have sent a command. It
-     * returns when its successor has committed fewer entries and has died, and must not be elected (§5.4.1).
+     * A leader is cut off. It returns when its successor has committed fewer entries and has died, and must not be
+     * elected (§5.4.1).
      */
     private static List<Act> longestLog() {
         return List.of(
-                new Act(1_300, (cluster, partitions, machines) -> {
-                    partitions.isolate(leader(cluster));
-                    for (int client = 100; client < 104; client++) {
-                        cluster.client("c" + client, Duration.ofMillis(200), leaderNumber(cluster))
-                                .submit(RegisterWrite.of(client, 1, 0, RegisterWrite.ANY))
-                                .onErrorComplete(RaftException.class)
-                                .subscribe(answer -> {}, cluster.simulation()::fail);
-                    }
-                }),
+                new Act(1_300, (cluster, partitions, machines) -> cutOffWithNewEntries(cluster, partitions)),
                 new Act(2_700, (cluster, partitions, machines) -> {
                     cluster.powerCut(leaderNumber(cluster));
                     partitions.heal();
                 }));
+    }
+
+    /**
+     * A leader is cut off. Another member begins the next term, and loses its only voter at that moment. Only the
+     * former leader can be elected then, and it learns the term only from the answer to its pre-vote (§5.1).
+     */
+    private static List<Act> oldTerm() {
+        List<RaftNode<?, ?, ?>> survivors = new ArrayList<>();
+        return List.of(
+                new Act(1_300, (cluster, partitions, machines) -> {
+                    int former = leaderNumber(cluster);
+                    cutOffWithNewEntries(cluster, partitions);
+                    cluster.observe((node, effects, view) -> {
+                        if (view.role() == Role.CANDIDATE
+                                && survivors.isEmpty()
+                                && lives(cluster).size() == 3) {
+                            IntStream.range(0, 3)
+                                    .filter(other -> other != former && other != cluster.number(node))
+                                    .limit(1)
+                                    .forEach(cluster::kill);
+                            survivors.addAll(lives(cluster));
+                        }
+                    });
+                }),
+                new Act(2_700, (cluster, partitions, machines) -> partitions.heal()),
+                new Act(5_300, (cluster, partitions, machines) -> {
+                    if (survivors.equals(lives(cluster)) && !cluster.isLeader(leaderNumber(cluster))) {
+                        machines.findings().add(Finding.progress("Two of three members elect no leader"));
+                    }
+                }));
+    }
+
+    /** The leader appends the sessions of new clients, who give up before they have sent a command. */
+    private static void cutOffWithNewEntries(
+            SimCluster<RegisterWrite, Integer, RegisterAnswer> cluster, Partitions partitions) {
+        partitions.isolate(leader(cluster));
+        for (int client = 100; client < 104; client++) {
+            cluster.client("c" + client, Duration.ofMillis(200), leaderNumber(cluster))
+                    .submit(RegisterWrite.of(client, 1, 0, RegisterWrite.ANY))
+                    .onErrorComplete(RaftException.class)
+                    .subscribe(answer -> {}, cluster.simulation()::fail);
+        }
     }
 
     /**
