@@ -89,6 +89,21 @@ class KnownDirectoriesTest {
     }
 
     @Test
+    void onlyTheStepThatBeginsAJointMembershipNamesTheDirectories() {
+        RaftCore beginning = leaderWithoutId(withLearner(voters(3), N4, 0), hard(1, null));
+        assertThat(promotes(beginning, N4)).isTrue();
+        assertThat(beginning.view().membership().dataOf(N3)).isEqualTo(3);
+
+        Membership joint =
+                new Membership(voters(2).voters(), voters(3).voters(), voters(3).members(), null);
+        RaftCore continuing = leaderWithoutId(joint, hard(1, null));
+        Membership next = new Membership(
+                joint.voters(), joint.outgoing(), withLearner(voters(3), N4, 4).members(), null);
+        run(continuing, new Event.MembershipProposed(continuing.view().epoch(), next));
+        assertThat(continuing.view().membership()).isEqualTo(next);
+    }
+
+    @Test
     void answerOfAFormerDirectoryDoesNotMakeAVoterOfTheLearnerThatTakesItsName() {
         RaftCore core = leaderWithoutId(withLearner(voters(3), N4, 0), hard(1, null));
         acknowledge(core, N4, 2);
