@@ -98,13 +98,13 @@ public record DensePlan(
     }
 
     /**
-     * How long so many commands may take because the network reorders. A follower then rejects most requests of a
-     * window, so only one batch is sure to arrive in two round trips: one for the probe, and one for the window.
+     * Whether so many entries in this time are all that a network which reorders is sure to carry. A follower then
+     * rejects most requests of a window, so a batch may take two round trips: one for the probe, and one for the
+     * window.
      */
-    Duration timeForReordered(int commandCount) {
-        return carriage == NetworkModel.Carriage.PACKETS
-                ? roundTrip.multipliedBy(2L * commandCount / limits.batchEntryCount())
-                : Duration.ZERO;
+    boolean isSaturatedBy(long entryCount, Duration time) {
+        Duration needed = roundTrip.multipliedBy(2 * entryCount / limits.batchEntryCount());
+        return carriage == NetworkModel.Carriage.PACKETS && needed.compareTo(time) >= 0;
     }
 
     void describe(ClusterSpec spec) {

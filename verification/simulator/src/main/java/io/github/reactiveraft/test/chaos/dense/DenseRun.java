@@ -12,12 +12,11 @@ import io.github.reactiveraft.test.sim.SimMachines;
 import io.github.reactiveraft.test.sim.SimNetwork;
 import io.github.reactiveraft.test.sim.Simulation;
 import java.time.Duration;
-import java.util.Collections;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import reactor.core.Disposable;
 import reactor.core.publisher.Mono;
 
@@ -134,12 +133,7 @@ public final class DenseRun {
 
     private void settle(Disposable disturbing) {
         await(() -> disturbing.isDisposed() ? Optional.empty() : Optional.of("A member does not stop"));
-        Duration limit = Collections.max(List.of(LIMIT, plan.timeForReordered(processes.openCount())));
-        await(
-                limit,
-                () -> Optional.of(processes.waiting())
-                        .filter(some -> !some.isEmpty())
-                        .map(some -> "Calls do not end: " + some));
+        awaitCalls();
         requireService("The cluster");
         Duration repairAt = simulation.elapsed().plus(LIMIT.dividedBy(4));
         while (!plan.isExtreme()
@@ -153,6 +147,31 @@ public final class DenseRun {
                     workload.repair(deployment.local(0).orElseThrow()));
         }
         await(workload::unfinished);
+    }
+
+    /** The time begins again if calls have ended in it, and the network could carry no more. */
+    private void awaitCalls() {
+        Supplier<Optional<String>> waiting = () -> Optional.of(processes.waiting())
+                .filter(some -> !some.isEmpty())
+                .map(some -> "Calls do not end: " + some);
+        int openBefore;
+        long committedBefore;
+        do {
+            openBefore = processes.openCount();
+            committedBefore = committedCount();
+            giveTime(waiting);
+        } while (processes.openCount() < openBefore && plan.isSaturatedBy(committedCount() - committedBefore, LIMIT));
+        requireGone(waiting);
+    }
+
+    /** The committed entries of all groups, by the member that knows the most. */
+    private long committedCount() {
+        return IntStream.range(0, plan.memberCount())
+                .mapToLong(member -> deployment.replicas(member).stream()
+                        .mapToLong(replica -> replica.status().commitIndex())
+                        .sum())
+                .max()
+                .orElseThrow();
     }
 
     private void requireService(String subject) {
@@ -185,18 +204,22 @@ public final class DenseRun {
     }
 
     private void await(Supplier<Optional<String>> obstacle) {
-        await(LIMIT, obstacle);
+        giveTime(obstacle);
+        requireGone(obstacle);
     }
 
-    /** With extreme limits it only gives the cluster time, because no progress is promised then. */
-    private void await(Duration limit, Supplier<Optional<String>> obstacle) {
-        Duration end = simulation.elapsed().plus(plan.isExtreme() ? LIMIT.dividedBy(10) : limit);
+    private void giveTime(Supplier<Optional<String>> obstacle) {
+        Duration end = simulation.elapsed().plus(plan.isExtreme() ? LIMIT.dividedBy(10) : LIMIT);
         while (obstacle.get().isPresent() && simulation.elapsed().compareTo(end) < 0) {
             simulation.advance(LOOK);
         }
+    }
+
+    /** With extreme limits, no progress is promised. */
+    private void requireGone(Supplier<Optional<String>> obstacle) {
         Optional<String> left = obstacle.get();
         Finding.requireProgress(
-                left.isEmpty() || plan.isExtreme(), () -> left.orElseThrow() + ", after " + limit + states());
+                left.isEmpty() || plan.isExtreme(), () -> left.orElseThrow() + ", after " + LIMIT + states());
     }
 
     private String states() {
