@@ -87,6 +87,17 @@ class TableFollowerTest {
     }
 
     @Test
+    void followerLeavesOutOnlyTheChangesThatTheirPagesHad() {
+        group.inTurn(BuiltIn.GetRows.class, page(head("h", 1), 1, true), page(head("h", 3), 2, false));
+        follow();
+
+        emit(put(2, 2));
+        emit(put(3, 1));
+
+        assertThat(heard).containsExactly("RESET", "1", "2", "1", "SYNCED.");
+    }
+
+    @Test
     void followerIsInSyncAtOnceIfOnlyOtherKeysHaveChangedWhileItWaitedForItsLastPage() {
         Sinks.Empty<Void> answered = Sinks.empty();
         group.inTurn(
