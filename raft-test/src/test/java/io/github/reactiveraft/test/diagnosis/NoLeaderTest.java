@@ -39,6 +39,44 @@ class NoLeaderTest {
 
     private final DiagnosedCluster cluster = new DiagnosedCluster();
 
+    /** The others are a majority, but cannot tell that the damaged log had no data. */
+    @Test
+    void logThatWasDamagedDuringTheBootstrap() {
+        List.of("n1", "n2", "n3").forEach(cluster::start);
+        cluster.await(() -> cluster.others().stream()
+                .anyMatch(name -> cluster.node(name).status().role() == Role.LEADER));
+        String damaged = cluster.others().stream()
+                .filter(name -> cluster.node(name).status().role() == Role.LEADER)
+                .findFirst()
+                .orElseThrow();
+        List<String> sound = cluster.others(damaged);
+        sound.forEach(name -> cluster.cut(damaged, name));
+        sound.forEach(cluster::kill);
+        cluster.advance(Duration.ofSeconds(2));
+        cluster.kill(damaged);
+        CrashDisk disk = Objects.requireNonNull(cluster.disks.get(damaged));
+        String segment = disk.names("").stream()
+                .filter(file -> file.endsWith(".log"))
+                .findFirst()
+                .orElseThrow();
+        for (int position = 0; position < CrashDisk.SECTOR_BYTES; position++) {
+            disk.flip(segment, position, 1);
+        }
+        cluster.network.healAmong(Stream.of("n1", "n2", "n3").map(NodeId::of).toList());
+        cluster.start(damaged);
+        sound.forEach(cluster::start);
+        cluster.advance(Duration.ofSeconds(10));
+
+        cluster.assertNamed(sound.get(0), Cause.VOTE_DENIED, damaged).contains("see 'Damaged data'");
+
+        cluster.kill(damaged);
+        cluster.disks.remove(damaged);
+        cluster.start(damaged);
+        cluster.awaitLeader();
+        cluster.advance(Duration.ofSeconds(13));
+        assertThat(cluster.others()).allMatch(name -> cluster.diagnosis(name).isHealthy());
+    }
+
     @Test
     void majorityThatWasNotStartedYet() {
         cluster.start("n1");

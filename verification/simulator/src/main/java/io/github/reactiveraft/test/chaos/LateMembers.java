@@ -69,8 +69,9 @@ final class LateMembers {
             case OTHER_CLUSTER ->
                 node -> namesEarlyDamage(found, node) || namesEarlyDamage(found, cluster.number(reporter.node()));
             case LOG_DAMAGED -> this::isSpoiled;
-            // A damaged member claims the entries that it may have lost, and starts no election.
-            case VOTE_DENIED -> node -> isSpoiled(node) && isMajoritySpoiled();
+            // A damaged member claims the entries that it may have lost, and starts no election. Before the first
+            // commit, that keeps the others from starting one too.
+            case VOTE_DENIED -> node -> isSpoiled(node) && (isMajoritySpoiled() || isBeforeFirstCommit());
             case DATA_LOST, DATA_OUTDATED, UNREACHABLE -> this::isLost;
             default -> node -> false;
         };
@@ -95,6 +96,10 @@ final class LateMembers {
         return isVoter(node)
                 && members.dataOf(cluster.id(node)) == 0
                 && members.voters().stream().anyMatch(voter -> members.dataOf(voter) != 0);
+    }
+
+    private boolean isBeforeFirstCommit() {
+        return cluster.checks().membership().equals(Membership.NONE);
     }
 
     private boolean isVoter(int node) {

@@ -54,6 +54,7 @@ class ChaosSliceTest {
     @ParameterizedTest(name = "seed {0}")
     @ValueSource(
             longs = {
+                43,
                 27_013_200_270L,
                 27_013_200_359L,
                 27_013_201_054L,

@@ -38,11 +38,16 @@ final class DiagnosisRules {
      *
      * @param known the problems that the node has found with itself
      * @param members the other members, in the order of their names
+     * @param withData if the node is empty, the members with data: only these can be elected
      * @param lateHeartbeats the time between the leader's heartbeats if that is so long that the node keeps losing its
      *     leader; else null
      */
     static List<Problem> complete(
-            NodeFacts facts, List<Problem> known, List<MemberFacts> members, @Nullable Duration lateHeartbeats) {
+            NodeFacts facts,
+            List<Problem> known,
+            List<MemberFacts> members,
+            List<NodeId> withData,
+            @Nullable Duration lateHeartbeats) {
         DiagnosisRules rules = new DiagnosisRules(facts, members, known);
         rules.all.addAll(PeerProblems.of(members, facts));
         // A leader that gets no answers sends fewer heartbeats, and other timing would not help.
@@ -54,7 +59,7 @@ final class DiagnosisRules {
                             + ": give all members the same timing, and a longer one if the network is slow"));
         }
         if (!facts.hasLeader()) {
-            rules.addLackOfLeader();
+            rules.addLackOfLeader(withData);
         } else if (facts.byQuorum() != Readiness.READY) {
             rules.all.add(facts.own(ProblemCode.ELECTION, "has had no sign of a majority lately", "wait a moment")
                     .withProbes(facts.byQuorum(), true)
@@ -81,13 +86,14 @@ final class DiagnosisRules {
         all.add(facts.problem(ProblemCode.CHANGING_MEMBERS, null, wording).suspecting(awaited));
     }
 
-    private void addLackOfLeader() {
+    private void addLackOfLeader(List<NodeId> withData) {
         // These two do not keep the node from voting.
         List<NodeId> absent = membersOf(all.stream()
                 .filter(problem -> problem.code().isObstacle())
                 .filter(problem -> !isOwn(problem)
                         || (problem.code() != ProblemCode.TIMING && problem.code() != ProblemCode.DIFFERENT_MEMBERS)));
-        boolean hasMajority = facts.quorum().isReached(node -> !absent.contains(node));
+        boolean hasCandidate = withData.isEmpty() || !absent.containsAll(withData);
+        boolean hasMajority = hasCandidate && facts.quorum().isReached(node -> !absent.contains(node));
         boolean isSound = all.stream()
                 .noneMatch(problem -> isOwn(problem) && problem.code().isObstacle());
         Optional<Problem> unheard = unheardLeader()

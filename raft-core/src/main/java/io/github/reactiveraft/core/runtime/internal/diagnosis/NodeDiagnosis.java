@@ -106,7 +106,8 @@ public final class NodeDiagnosis {
         }
         List<MemberFacts> members =
                 peers.members().stream().map(peer -> member(peer, view)).toList();
-        List<Problem> found = DiagnosisRules.complete(facts, all, members, contacts.lateInterval());
+        List<Problem> found =
+                DiagnosisRules.complete(facts, all, members, membersWithData(view), contacts.lateInterval());
         return new NodeProblems(facts, facts.hasLeader() ? found : withSuccessor(found, facts, view), earlyWarnings);
     }
 
@@ -237,15 +238,20 @@ public final class NodeDiagnosis {
 
     /** An empty node starts no election in a cluster that exists, but still has to learn why no leader reaches it. */
     private void noteDenials() {
-        BootstrapRules.Obstacle obstacle = BootstrapRules.obstacle(loop.view());
-        if (obstacle != null
-                && obstacle.kind() == BootstrapRules.Kind.CLUSTER_EXISTS
-                && !local.hasIdentityProblem()
-                && contacts.leaderSilence().compareTo(group.timing().electionTimeoutMax()) > 0) {
+        if (contacts.leaderSilence().compareTo(group.timing().electionTimeoutMax()) > 0) {
+            List<NodeId> withData = membersWithData(loop.view());
             peers.members().stream()
-                    .filter(peer -> obstacle.nodes().contains(peer.id()))
+                    .filter(peer -> withData.contains(peer.id()))
                     .forEach(peer -> peer.contact().deniesVote());
         }
+    }
+
+    /** Those whose data keep this empty node from starting an election, unless it has reported that itself. */
+    private List<NodeId> membersWithData(RaftView view) {
+        BootstrapRules.Obstacle obstacle = BootstrapRules.obstacle(view);
+        return obstacle != null && obstacle.kind() == BootstrapRules.Kind.CLUSTER_EXISTS && !local.hasIdentityProblem()
+                ? obstacle.nodes()
+                : List.of();
     }
 
     private @Nullable Diagnosis report() {

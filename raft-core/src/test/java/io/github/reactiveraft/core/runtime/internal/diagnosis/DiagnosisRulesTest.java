@@ -61,7 +61,7 @@ class DiagnosisRulesTest {
                 new Quorum(new Membership(new TreeSet<>(names))));
         List<Problem> own = new ArrayList<>();
         LocalProblems.addDisk(facts, own);
-        return new NodeProblems(facts, DiagnosisRules.complete(facts, own, members, null)).diagnosis();
+        return new NodeProblems(facts, DiagnosisRules.complete(facts, own, members, List.of(), null)).diagnosis();
     }
 
     @Test
