@@ -69,9 +69,9 @@ class NoLeaderTest {
 
         cluster.assertNamed(sound.get(0), Cause.VOTE_DENIED, damaged).contains("see 'Damaged data'");
 
-        cluster.kill(damaged);
-        cluster.disks.remove(damaged);
-        cluster.start(damaged);
+        cluster.others().forEach(cluster::kill);
+        cluster.disks.clear();
+        List.of("n1", "n2", "n3").forEach(cluster::start);
         cluster.awaitLeader();
         cluster.advance(Duration.ofSeconds(13));
         assertThat(cluster.others()).allMatch(name -> cluster.diagnosis(name).isHealthy());
