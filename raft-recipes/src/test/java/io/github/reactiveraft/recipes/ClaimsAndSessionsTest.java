@@ -34,6 +34,30 @@ class ClaimsAndSessionsTest {
     }
 
     @Test
+    void repeatedClaimKeepsItsToken() {
+        SessionRules.Id session = open();
+        long token = acquire(session, 1, READ);
+
+        assertThat(acquire(session, 1, READ)).isEqualTo(token);
+        assertThat(holders(READ.name())).hasSize(1);
+    }
+
+    @Test
+    void revokedSessionLeavesTheLine() {
+        SessionRules.Id holder = open();
+        SessionRules.Id revoked = open();
+        SessionRules.Id next = open();
+        acquire(holder, 1, WRITE);
+        acquire(revoked, 1, WRITE);
+        acquire(next, 1, WRITE);
+
+        state.apply(new RevocationRules.RevokeSession(revoked.index(), false));
+        state.apply(new ClaimRules.Release(holder, 1));
+
+        assertThat(heldBy(next)).containsExactly(1L);
+    }
+
+    @Test
     void clientCannotReleaseTheRevocationOfItsSession() {
         SessionRules.Id session = open();
         state.apply(new RevocationRules.RevokeSession(session.index(), false));

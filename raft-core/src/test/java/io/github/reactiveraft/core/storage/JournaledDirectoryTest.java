@@ -9,6 +9,7 @@ import io.github.reactiveraft.api.model.Recovered;
 import io.github.reactiveraft.api.spi.LogStorage;
 import io.github.reactiveraft.api.spi.LogWrite;
 import io.github.reactiveraft.api.spi.NodeTime;
+import io.github.reactiveraft.api.spi.StorageException;
 import io.github.reactiveraft.core.internal.files.ErasableLog;
 import io.github.reactiveraft.core.storage.internal.file.HardStateFile;
 import io.github.reactiveraft.core.storage.internal.file.LastSync;
@@ -103,6 +104,23 @@ class JournaledDirectoryTest implements JournalDirectories, NodeTime {
         started.close();
 
         assertThat(disk.opened).contains(unreadable, LastSync.NAME);
+        assertThat(disk.stillOpen).isEmpty();
+    }
+
+    @Test
+    void startThatCannotReadItsOwnJournalLeavesNoFileOpen() throws IOException {
+        Path beside = copy(replica, root.resolve("beside"));
+        String own = Disk.in(groups).list("").stream()
+                .filter(name -> name.startsWith("journal-"))
+                .findFirst()
+                .orElseThrow();
+        Files.copy(groups.resolve(own), beside.resolve(own));
+        OpenFilesDisk disk = new OpenFilesDisk(new SystemDisk(beside, Runnable::run), own);
+
+        assertThatThrownBy(() -> RaftStorage.on(disk).log().open(GoldenFiles.IDENTITY))
+                .isInstanceOf(StorageException.class);
+
+        assertThat(disk.opened).contains(own);
         assertThat(disk.stillOpen).isEmpty();
     }
 

@@ -4,6 +4,10 @@ import static io.github.reactiveraft.test.contract.LogStorageContract.commands;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.github.reactiveraft.api.model.EntryId;
 import io.github.reactiveraft.api.model.Recovered;
 import io.github.reactiveraft.api.spi.LogStorage;
@@ -34,6 +38,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
 
 /** Damage to a journal costs only the entries that it hits, and their logs know exactly what they had. */
 @ExtendWith(Quiet.class)
@@ -282,6 +287,45 @@ class JournalDamageTest {
             host.lastOperation = host.operationCount + 1;
             assertThatThrownBy(() -> storage.write(List.of(new LogWrite(null, 0, commands(1, next, next, 900)))))
                     .isInstanceOf(StorageException.class);
+        }
+    }
+
+    @Test
+    void onlyVoterGivesUpNothingThatItsSnapshotHas() throws IOException {
+        Logger logger = (Logger)
+                LoggerFactory.getLogger("io.github.reactiveraft.core.storage.internal.recovery.RecoveryReport");
+        ListAppender<ILoggingEvent> events = new ListAppender<>();
+        events.start();
+        logger.addAppender(events);
+        logger.setLevel(Level.WARN);
+        logger.setAdditive(false);
+        try {
+            for (int cut = 0; cut < 20; cut++) {
+                JournalHost host = new JournalHost(1, RING_BYTES);
+                JournalHost.Log log = host.logs.get(0);
+                log.makeOnlyVoter();
+                loaded(host, 6).lastOperation = host.operationCount + cut;
+                try {
+                    JournalTest.takeSnapshot(log);
+                } catch (StorageException interrupted) {
+                    assertThat(interrupted.reason()).isEqualTo(StorageException.Reason.IO);
+                }
+                host.restart(CrashDisk::kill);
+                host.journals.flip(host.journalName(), positionOf(host.journals, host.journalName(), 10), 1);
+                JournalMark.delete(log.disk);
+                events.list.clear();
+
+                long foundIndex = log.newStorage().open(log.identity).lastIndex();
+
+                assertThat(events.list.stream()
+                                .anyMatch(event -> event.getMessage().contains("goes on from entry")))
+                        .as("the warning, cut after operation %d", cut)
+                        .isEqualTo(foundIndex < lastIndex(log));
+            }
+        } finally {
+            logger.detachAppender(events);
+            logger.setAdditive(true);
+            logger.setLevel(null);
         }
     }
 

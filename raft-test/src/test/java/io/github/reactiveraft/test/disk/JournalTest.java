@@ -50,6 +50,18 @@ class JournalTest {
         LongStream.rangeClosed(1, 2).forEach(this::cutEverywhere);
     }
 
+    /** Joining costs a few syncs. */
+    @Test
+    void logThatSeldomWritesStaysOutOfTheJournal() {
+        JournalHost host = new JournalHost(1);
+        host.logs.forEach(JournalHost.Log::open);
+        host.logs.forEach(JournalHost.Log::vote);
+
+        IntStream.range(0, 3).forEach(round -> host.round(1));
+
+        assertThat(host.logs).noneMatch(log -> log.disk.names("").contains(JournalMark.NAME));
+    }
+
     @Test
     @Tag("sweep")
     void everyOperationOfManyScriptsMayBeTheLastOrFail() {
@@ -314,7 +326,7 @@ class JournalTest {
         assertThat(reusedCount).isPositive();
     }
 
-    private static void takeSnapshot(JournalHost.Log log) {
+    static void takeSnapshot(JournalHost.Log log) {
         EntryId last = new EntryId(1, log.possible.get(0).log().lastIndex());
         SnapshotMeta meta = new SnapshotMeta(last, 0, log.identity.founders());
         SnapshotWriter writer = log.storage().snapshots().create(meta);
