@@ -36,10 +36,11 @@ class ClaimsAndSessionsTest {
     @Test
     void repeatedClaimKeepsItsToken() {
         SessionRules.Id session = open();
-        long token = acquire(session, 1, READ);
+        PermitRules.Permits permit = PermitRules.Permits.of("semaphore/s", 5, 1, "");
+        long token = acquire(session, 1, permit);
 
-        assertThat(acquire(session, 1, READ)).isEqualTo(token);
-        assertThat(holders(READ.name())).hasSize(1);
+        assertThat(acquire(session, 1, permit)).isEqualTo(token);
+        assertThat(holders(permit.name())).hasSize(1);
     }
 
     @Test

@@ -292,6 +292,16 @@ class JournalDamageTest {
 
     @Test
     void onlyVoterGivesUpNothingThatItsSnapshotHas() throws IOException {
+        JournalHost host = new JournalHost(1, RING_BYTES);
+        JournalHost.Log log = host.logs.get(0);
+        log.makeOnlyVoter();
+        loaded(host, 6);
+        JournalTest.takeSnapshot(log);
+        host.restart(CrashDisk::kill);
+        String segment = Segment.inOrder(log.disk.names("")).get(0);
+        log.disk.flip(segment, positionOf(log.disk, segment, 10), 1);
+        host.journals.flip(host.journalName(), positionOf(host.journals, host.journalName(), 10), 1);
+        JournalMark.delete(log.disk);
         Logger logger = (Logger)
                 LoggerFactory.getLogger("io.github.reactiveraft.core.storage.internal.recovery.RecoveryReport");
         ListAppender<ILoggingEvent> events = new ListAppender<>();
@@ -300,33 +310,17 @@ class JournalDamageTest {
         logger.setLevel(Level.WARN);
         logger.setAdditive(false);
         try {
-            for (int cut = 0; cut < 20; cut++) {
-                JournalHost host = new JournalHost(1, RING_BYTES);
-                JournalHost.Log log = host.logs.get(0);
-                log.makeOnlyVoter();
-                loaded(host, 6).lastOperation = host.operationCount + cut;
-                try {
-                    JournalTest.takeSnapshot(log);
-                } catch (StorageException interrupted) {
-                    assertThat(interrupted.reason()).isEqualTo(StorageException.Reason.IO);
-                }
-                host.restart(CrashDisk::kill);
-                host.journals.flip(host.journalName(), positionOf(host.journals, host.journalName(), 10), 1);
-                JournalMark.delete(log.disk);
-                events.list.clear();
-
-                long foundIndex = log.newStorage().open(log.identity).lastIndex();
-
-                assertThat(events.list.stream()
-                                .anyMatch(event -> event.getMessage().contains("goes on from entry")))
-                        .as("the warning, cut after operation %d", cut)
-                        .isEqualTo(foundIndex < lastIndex(log));
-            }
+            assertThat(log.newStorage().open(log.identity).lastIndex()).isEqualTo(lastIndex(log));
         } finally {
             logger.detachAppender(events);
             logger.setAdditive(true);
             logger.setLevel(null);
         }
+
+        assertThat(events.list)
+                .extracting(ILoggingEvent::getMessage)
+                .anyMatch(message -> message.startsWith("Found damage"))
+                .noneMatch(message -> message.contains("without the acknowledged entries"));
     }
 
     @Test
