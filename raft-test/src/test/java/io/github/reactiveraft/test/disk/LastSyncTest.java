@@ -81,6 +81,24 @@ class LastSyncTest {
         assertThat(found.lastIndex()).isEqualTo(8);
     }
 
+    /** The leader did not have the damaged entry, so the recovery ends without a write. */
+    @Test
+    void entriesBeforeEarlierDamageStayProven() throws IOException {
+        write(10);
+        storage.close();
+        disk.flip(lastSegment(), positionOf(10), 1);
+        assertThat(open(disk).lastIndex()).isEqualTo(9);
+        disk = disk.kill();
+        MissingTailFile.delete(disk);
+
+        for (int index = 1; index <= 9; index++) {
+            CrashDisk damaged = zeroedFrom(positionOf(index) - 48);
+
+            assertThat(InspectionCheck.require(damaged, "entry " + index)).isEqualTo(StorageVerdict.DOUBTFUL);
+            assertThat(open(damaged).lastKnown()).isEqualTo(WHOLE_TERM);
+        }
+    }
+
     @Test
     void missingLastFileIsDamage() throws IOException {
         write(30);

@@ -85,7 +85,7 @@ public final class LogScan {
         return end;
     }
 
-    /** Where the valid entries end in the last segment; position 0 if it has none, or if they end at damage. */
+    /** Where the valid entries end, even if damage follows; position 0 if they end at the start of a segment. */
     LogPosition endOfEntries() {
         return endOfEntries;
     }
@@ -169,9 +169,6 @@ public final class LogScan {
             disconnect(segment, end.position(), 0, whyNotSynced(segment, end.position(), end.position()));
             endedWithIfKnown(closedWith());
         }
-        if (log.isConnected()) {
-            endOfEntries = LogPosition.endOfEntries(segment, end.position(), end.isMarkedSynced());
-        }
         if (isLossUnknown) {
             report.lost(log.isConnected() ? 0 : log.expectedIndex(), 0);
         }
@@ -206,6 +203,7 @@ public final class LogScan {
         end = new SegmentScan.End(position, position, false);
         long garbageEnd = -1;
         long syncedEnd = last ? Math.min(provenEnd(segment), segment.size()) : 0;
+        noteValidEnd(segment);
         while (true) {
             if (last && position == synced.position()) {
                 endedWithIfKnown(synced.last());
@@ -219,6 +217,7 @@ public final class LogScan {
                 position = frame.end();
                 garbageEnd = position < garbageEnd ? garbageEnd : -1;
                 end = new SegmentScan.End(position, frame.groupStart(), frame.kind() == Frame.SYNCED);
+                noteValidEnd(segment);
                 continue;
             }
             garbageEnd = garbageEnd < 0 ? frames.endOfWritten(position) : garbageEnd;
@@ -242,6 +241,12 @@ public final class LogScan {
                 return blankEnd;
             }
             position = skip(segment, position, garbageEnd, why);
+        }
+    }
+
+    private void noteValidEnd(Segment segment) {
+        if (log.isConnected()) {
+            endOfEntries = LogPosition.endOfEntries(segment, end.position(), end.isMarkedSynced());
         }
     }
 
