@@ -100,6 +100,24 @@ class LastSyncTest {
     }
 
     @Test
+    void entriesBeforeAFileWithoutValidOnesStayProven() throws IOException {
+        write(10);
+        storage.close();
+        disk = zeroedFrom(positionOf(10) - 48);
+        open(disk);
+        disk = disk.kill();
+        MissingTailFile.delete(disk);
+        open(disk);
+        disk = disk.kill();
+        MissingTailFile.delete(disk);
+        assertThat(Segment.inOrder(disk.names(""))).hasSize(2);
+
+        disk.delete(lastSegment());
+
+        assertThat(open(zeroedFrom(positionOf(3) - 48)).lastKnown()).isEqualTo(WHOLE_TERM);
+    }
+
+    @Test
     void missingLastFileIsDamage() throws IOException {
         write(30);
         storage.close();

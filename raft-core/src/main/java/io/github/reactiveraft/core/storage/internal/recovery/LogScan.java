@@ -85,7 +85,7 @@ public final class LogScan {
         return end;
     }
 
-    /** Where the valid entries end, even if damage follows; position 0 if they end at the start of a segment. */
+    /** Where the valid entries end, even if damage or an empty segment follows; position 0 if there are none. */
     LogPosition endOfEntries() {
         return endOfEntries;
     }
@@ -203,7 +203,6 @@ public final class LogScan {
         end = new SegmentScan.End(position, position, false);
         long garbageEnd = -1;
         long syncedEnd = last ? Math.min(provenEnd(segment), segment.size()) : 0;
-        noteValidEnd(segment);
         while (true) {
             if (last && position == synced.position()) {
                 endedWithIfKnown(synced.last());
@@ -217,7 +216,9 @@ public final class LogScan {
                 position = frame.end();
                 garbageEnd = position < garbageEnd ? garbageEnd : -1;
                 end = new SegmentScan.End(position, frame.groupStart(), frame.kind() == Frame.SYNCED);
-                noteValidEnd(segment);
+                if (log.isConnected()) {
+                    endOfEntries = LogPosition.endOfEntries(segment, position, end.isMarkedSynced());
+                }
                 continue;
             }
             garbageEnd = garbageEnd < 0 ? frames.endOfWritten(position) : garbageEnd;
@@ -241,12 +242,6 @@ public final class LogScan {
                 return blankEnd;
             }
             position = skip(segment, position, garbageEnd, why);
-        }
-    }
-
-    private void noteValidEnd(Segment segment) {
-        if (log.isConnected()) {
-            endOfEntries = LogPosition.endOfEntries(segment, end.position(), end.isMarkedSynced());
         }
     }
 
