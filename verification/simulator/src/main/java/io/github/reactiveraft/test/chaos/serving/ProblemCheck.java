@@ -57,8 +57,8 @@ public record ProblemCheck(
     /** A member needs some seconds to connect and to catch up, and an observation expires ten seconds later. */
     private static final Duration FORGOTTEN = Duration.ofSeconds(20);
 
-    /** The longest probation is over by then, and so is whatever the faults before this check have left to do. */
-    private static final Duration SETTLED = Duration.ofMinutes(11);
+    /** The longest probation takes 15 minutes, and whatever else the earlier faults have left to do is over too. */
+    private static final Duration SETTLED = Duration.ofMinutes(16);
 
     /** The last commands have ended by then, the groups are idle, and they have compared their last digests. */
     private static final Duration IDLE = Duration.ofSeconds(30);
