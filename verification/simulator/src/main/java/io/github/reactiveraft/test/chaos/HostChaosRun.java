@@ -188,6 +188,9 @@ final class HostChaosRun {
         if (hasUnreadableFile) {
             return Finding.progress(what).expectedAs(KnownLimit.WHOLE_FILE_UNREADABLE);
         }
+        if (machines.hasReplicaAloneByItsLog()) {
+            return Finding.progress(what).expectedAs(KnownLimit.ALONE_BY_ITS_DAMAGED_LOG);
+        }
         Finding finding = outages.explain(Finding.progress(what), findings);
         if (finding.limit().isPresent() && !outages.stops(cluster.catalog())) {
             // A group that cannot recover must not keep the others from serving.

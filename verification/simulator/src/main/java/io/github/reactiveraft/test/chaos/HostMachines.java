@@ -19,6 +19,7 @@ import io.github.reactiveraft.test.sim.SimHosts;
 import io.github.reactiveraft.test.sim.Simulation;
 import io.github.reactiveraft.test.sim.check.SafetyChecks;
 import io.github.reactiveraft.test.wire.RSocketCodec;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -77,6 +78,7 @@ final class HostMachines implements SimHosts.Listener {
     final Set<Enum<?>> happened = new LinkedHashSet<>();
 
     private final Set<AllowedFailure> allowedFailures = new LinkedHashSet<>();
+    private final List<SimDisk> aloneByTheirLogs = new ArrayList<>();
     private boolean isOver;
 
     private record AllowedFailure(SimDisk disk, StorageException.Reason reason) {}
@@ -240,6 +242,13 @@ final class HostMachines implements SimHosts.Listener {
                 .allMatch(known -> known != null && isWanted.test(known));
     }
 
+    /** The condition of the known limit {@code ALONE_BY_ITS_DAMAGED_LOG}. No real only voter is ever damaged. */
+    boolean hasReplicaAloneByItsLog() {
+        return cluster.hosts().stream()
+                .flatMap(host -> logs(host).values().stream())
+                .anyMatch(aloneByTheirLogs::contains);
+    }
+
     /** Two kinds of damage may together leave a file that meets the known limit {@code WHOLE_FILE_UNREADABLE}. */
     private boolean explains(SimDisk disk, StorageException failure) {
         return allowedFailures.contains(new AllowedFailure(disk, failure.reason()))
@@ -259,6 +268,10 @@ final class HostMachines implements SimHosts.Listener {
                         .anyMatch(each -> each instanceof StorageException storage
                                 ? disk != null && explains(disk, storage)
                                 : group != null && BUG.equals(each.getMessage()));
+        if (disk != null
+                && String.valueOf(cause).contains("By what is left of its log, this member is the only voter")) {
+            aloneByTheirLogs.add(disk);
+        }
         if (!isExplained) {
             cluster.simulation()
                     .fail(new AssertionError(

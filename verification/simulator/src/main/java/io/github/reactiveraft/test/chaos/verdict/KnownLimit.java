@@ -3,8 +3,8 @@ package io.github.reactiveraft.test.chaos.verdict;
 /**
  * The named expectations: what the library is known not to do. A run that meets one is counted under its name, and does
  * not fail. Each has a narrow condition on the facts of the run, which the check that meets it tests.
- * {@code KnownLimitsTest} shows all but {@link #DAMAGED_BEFORE_ADMISSION} and {@link #WHOLE_FILE_UNREADABLE}, and so
- * fails when one has been lifted and must be removed here.
+ * {@code KnownLimitsTest} shows all but {@link #DAMAGED_BEFORE_ADMISSION}, {@link #WHOLE_FILE_UNREADABLE} and
+ * {@link #ALONE_BY_ITS_DAMAGED_LOG}, and so fails when one has been lifted and must be removed here.
  */
 public enum KnownLimit {
 
@@ -46,6 +46,10 @@ public enum KnownLimit {
     WHOLE_FILE_UNREADABLE(
             "A file of which nothing can be read is taken for a failed device, whose data may be back later."
                     + " So its replica does not start, and says so, even if the file has only one sector."),
+
+    /** The condition: hosts do not converge, and a replica that was damaged refuses to start, and says that. */
+    ALONE_BY_ITS_DAMAGED_LOG("If damage takes the entries that gave an only voter its peers, it cannot tell that any"
+            + " other member has its lost entries. So it does not start until an operator re-adds it empty."),
 
     /** The condition: there are two members, one cannot open connections, and the one problem names the other. */
     EITHER_END_OF_TWO("With only two members, nothing tells at which end their connection is broken, so the report may"
