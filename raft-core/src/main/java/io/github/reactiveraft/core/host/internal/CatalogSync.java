@@ -4,6 +4,7 @@ import io.github.reactiveraft.api.Members;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftNode;
+import io.github.reactiveraft.api.RaftStatus;
 import io.github.reactiveraft.api.Role;
 import io.github.reactiveraft.api.host.internal.CatalogCodecs;
 import io.github.reactiveraft.api.model.Membership;
@@ -31,6 +32,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /**
@@ -177,6 +179,7 @@ final class CatalogSync {
                     node.admin()
                             .changeMembers(
                                     isStuck ? new Members(next.voters(), next.learners(), next.addresses(), 0) : next)
+                            .takeUntilOther(endOfLeadership())
                             .then());
         }
         List<LeaderPlanner.Transfer> planned = balances && moves.isEmpty() ? LeaderPlanner.plan(view) : List.of();
@@ -195,6 +198,14 @@ final class CatalogSync {
         transfers = planned;
         transfersAt = loop.tick();
         return planned;
+    }
+
+    /**
+     * The next leader plans for itself. A former one would repeat its request until it finds a leader, and so remove
+     * itself once more if it is added again meanwhile.
+     */
+    private Flux<RaftStatus> endOfLeadership() {
+        return node.statuses().filter(status -> status.role() != Role.LEADER);
     }
 
     private boolean haveArrived(ClusterView view) {

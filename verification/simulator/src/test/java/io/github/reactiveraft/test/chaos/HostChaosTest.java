@@ -34,7 +34,7 @@ class HostChaosTest {
     private static final int SWEEP_SEED_COUNT = 100;
 
     static LongStream seeds() {
-        return Stream.of(System.getProperty("hosts.seeds", "12,30,42,46,90002,27010800073,27011800037")
+        return Stream.of(System.getProperty("hosts.seeds", "12,30,42,46,90002,27010800073,27010930807,27011800037")
                         .split(",", -1))
                 .map(range -> range.split("-", 2))
                 .flatMapToLong(
