@@ -2,6 +2,8 @@ package io.github.reactiveraft.test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.reactiveraft.api.Codec;
+import io.github.reactiveraft.api.Codecs;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftNode;
@@ -19,6 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.reactivestreams.Publisher;
 import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
 import reactor.test.StepVerifier;
 
 /** What operators do to hosts, one thing at a time. */
@@ -225,6 +228,37 @@ class HostOperationsTest {
 
         assertThat(host("h3").replica("a")).isEmpty();
         StepVerifier.create(hosts.group("a", new NewerSum()).read("sum")).verifyError(RaftException.Unavailable.class);
+    }
+
+    @Test
+    void formerLeaderOfTheCatalogDoesNotRemoveItselfAgain() {
+        run(admin.awaitBalance());
+        hosts.advance(Duration.ofSeconds(1));
+        NodeId leader = hosts.drive(hosts.backgroundClient()
+                        .group(HostAdmin.CATALOG_GROUP, Codecs.of(Codec.utf8(), Codec.utf8(), Codec.utf8()))
+                        .leaders()
+                        .mapNotNull(change -> change.leader().orElse(null))
+                        .next())
+                .blockOptional()
+                .orElseThrow();
+        // Both are committed before the leader's next tick, so it first plans its removal when it wakes up alone.
+        run(admin.drainHost(leader).next());
+        Mono<Void> removal = admin.removeHost(leader).cache();
+        removal.subscribe();
+        hosts.advance(Duration.ofMillis(10));
+        hosts.pause(leader.value());
+        hosts.isolate(leader.value());
+        hosts.advance(Duration.ofSeconds(2));
+        hosts.resume(leader.value());
+        hosts.advance(Duration.ofMillis(500));
+        run(removal);
+        hosts.heal();
+
+        run(admin.addHost(leader, hosts.simulator().network().address(leader)));
+        // The old request comes back after about ten seconds.
+        hosts.advance(Duration.ofSeconds(20));
+
+        assertThat(hosts.simulator().catalog().checks().membership().voters()).contains(leader);
     }
 
     @Test
